@@ -1,4 +1,3 @@
-/** Browser entry point: starts the app and keeps the document's language and theme in sync. */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './store/app/browser.ts';
@@ -24,7 +23,7 @@ const screen = createScreen();
 const root = createRoot(container);
 const page = document.documentElement;
 
-/** Loads a language's messages and font before rendering, so the page is never half translated. */
+/** Loads messages and font before rendering, so that the page is never half translated. */
 async function applyLanguage(language: Language): Promise<void> {
   const words = await loadWords(language);
   if (needsHindiFont(language)) {
@@ -86,7 +85,7 @@ async function fetchTheRest(): Promise<void> {
 for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
-/** For users who only watch: preload once the opening prompts for an action or a run has loaded. */
+/** For users who only watch: preload once the guided intro prompts for an action, or another run has loaded. */
 const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
   const isPlaying = openingStep !== null && (asked === null || asked === 'next');
   // Do not preload when embedded in another site, where the visitor may never use the app.

@@ -51,14 +51,12 @@ function onPath(names) {
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(executable);
 }
 
-/** Returns the path of a Chromium executable, or null. */
 export function findChromium() {
   const chosen = process.env['CHROMIUM_PATH'];
   if (chosen) return executable(chosen) ? chosen : null;
   return onPath(NAMES) ?? MAC.find(executable) ?? null;
 }
 
-/** Returns the path of a Firefox executable, or null. */
 export function findFirefox() {
   const chosen = process.env['FIREFOX_PATH'];
   if (chosen) return executable(chosen) ? chosen : null;

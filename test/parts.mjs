@@ -11,7 +11,10 @@ const byTitle = (paths, titles, matching, others) => ({
   [others]: { paths, titles: `^(?!.*${titles})` },
 });
 
-/** A file belongs to the part whose `paths` has its longest prefix. */
+/**
+ * The Vitest parts of `npm run prove`. A test file belongs to the part whose `paths` has the longest prefix of its
+ * path.
+ */
 const VITEST = {
   ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
   'swarm-changes': {
@@ -56,7 +59,6 @@ export const PARTS = Object.fromEntries([
   ),
 ]);
 
-/** The steps to run when `--part` is not given. */
 export const everything = (prove) => ({
   checks: true,
   build: true,
@@ -66,7 +68,6 @@ export const everything = (prove) => ({
   browsers: {},
 });
 
-/** Returns the subset of `files` that belongs to the part with these `paths`. */
 export function filesOf(paths, files) {
   const longestFirst = Object.values({ ...VITEST, ...BROWSERS })
     .flatMap((part) => part.paths)
@@ -74,7 +75,6 @@ export function filesOf(paths, files) {
   return files.filter((file) => paths.includes(longestFirst.find((path) => file.startsWith(path))));
 }
 
-/** One-line description of a part, for the list of parts. */
 export function summaryOf({ checks, swarm, vitest, coverage, browsers }) {
   if (checks) return 'lint, format, types and the build';
   if (swarm) return `swarm, runs ${swarm.skip + 1} to ${swarm.skip + swarm.runs}`;

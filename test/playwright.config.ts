@@ -26,10 +26,10 @@ export default defineConfig({
     launchOptions: { executablePath, args: CHROMIUM_ARGUMENTS },
   },
   projects: [
-    // Listed first because it has the longest tests, which would otherwise finish last.
+    // The touch project is listed first because it has the longest tests, which would otherwise finish last.
     {
       name: 'touch',
-      // Tests that also run with a mouse are repeated with touch only in `prove`.
+      // Tests that also run with a mouse are repeated with touch only under `npm run prove`.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
       ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {
@@ -41,7 +41,7 @@ export default defineConfig({
     },
     {
       name: 'desktop',
-      // Slow, largely redundant tests (@prove) run only in `prove`.
+      // Slow, largely redundant tests (@prove) run only under `npm run prove`.
       grepInvert: process.env['PROVE'] ? /@touch-only/ : /@touch-only|@prove/,
       use: { browserName: 'chromium', viewport: { width: 1280, height: 720 } },
     },

@@ -66,7 +66,6 @@ function count(ok) {
   else failed++;
 }
 
-/** Runs a command and counts it as one test. */
 function check(name, command, ...options) {
   heading(name);
   count(run(command, options));

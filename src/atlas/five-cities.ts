@@ -1,6 +1,6 @@
 /**
- * Map layout for five cities with one host each. South India is crowded, so the value labels of the southern
- * cities are placed over the sea.
+ * Map layout for five cities with one host each. South India is crowded, so the labels that show the southern
+ * replicas' values are placed over the sea.
  */
 import type { MapAtlas, SignSpot } from './mumbai.ts';
 
@@ -8,7 +8,6 @@ const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ si
 
 export const FIVE_CITIES: {
   readonly signs: MapAtlas['signs'];
-  /** Offsets of the client pins, by city. */
   readonly pins: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
   /** Curvature overrides for links that would overlap with the default curvature. */
   readonly bows: Readonly<Record<string, number>>;

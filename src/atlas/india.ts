@@ -39,7 +39,6 @@ export const ARABIAN_SEA: LonLat = [66.4, 15.4];
 
 type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
-/** Layout of a built-in city: its value label, racks and client pins. */
 export interface CityDrawing {
   readonly sign: Shapes<SignSpot>;
   /** Direction in which the city's racks fan out, in degrees anticlockwise from east. */
@@ -49,7 +48,10 @@ export interface CityDrawing {
 
 const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
 
-/** Phones need their own layout because the page's buttons cover the south-east corner. */
+/**
+ * Picks one value for wide screens and another for phone screens, where the page's buttons cover the map's
+ * south-east corner.
+ */
 const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone });
 
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
@@ -75,9 +77,12 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   },
 };
 
-/** Layout for topologies with banks, which must fit six value labels instead of three. */
+/** Map layout for scenarios that add a bank to each city. It must fit six replicas' value labels instead of three. */
 export interface BankDrawing {
-  /** Offset of each bank from its city, in drawing units. Long enough to cut the link with a swipe. */
+  /**
+   * Offset of each bank from its city, in drawing units. It leaves the link between them long enough for the user
+   * to cut by swiping across it.
+   */
   readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
   readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
   readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;

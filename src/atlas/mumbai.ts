@@ -7,7 +7,10 @@ import { lakes, rings } from './mumbai-coast.json';
 
 export type LonLat = readonly [lon: number, lat: number];
 
-/** Placement of a value label: the side of its node, and an offset in drawing units. */
+/**
+ * Where the label that shows a replica's value goes on the map: the side of its node, and an offset in drawing
+ * units.
+ */
 export interface SignSpot {
   readonly side: 'west' | 'east' | 'north' | 'south';
   readonly dx: number;
@@ -18,7 +21,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** Hosts on this landmass. A ring without hosts is grouped with the ring named in `follows`. */
+  /** Hosts on this landmass. A landmass without hosts takes those of the landmass whose id is in `follows`. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -43,7 +46,10 @@ export interface MapAtlas {
   }[];
   /** Maps each host without links of its own to the node whose links it shares. */
   readonly beside?: Readonly<Record<string, string>>;
-  /** Value label placement by host. `room` overrides it in presenter view, where labels are larger. */
+  /**
+   * Where each host's value label goes on the map. `room` is the placement in presenter view, where labels are
+   * larger.
+   */
   readonly signs: Readonly<
     Record<string, { readonly wide: SignSpot; readonly phone: SignSpot; readonly room?: SignSpot }>
   >;
@@ -55,7 +61,6 @@ export interface MapAtlas {
   >;
   readonly rings: readonly LandRing[];
   readonly lakes: readonly (readonly LonLat[])[];
-  /** State borders, drawn faintly. */
   readonly borders?: readonly (readonly LonLat[])[];
   /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly rounds?: number;
@@ -107,7 +112,8 @@ export const MUMBAI: MapAtlas = {
       phone: { side: 'south', dx: 0.4, dy: 0.8 },
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
-    // On a phone, a label beside this node would take a quarter of the screen's width from the map.
+    // On a phone screen the label goes above this node, because beside it the label would take a quarter of the
+    // width from the map.
     vashi: {
       wide: { side: 'east', dx: 0, dy: 0.3 },
       phone: { side: 'north', dx: -4.8, dy: -2.2 },

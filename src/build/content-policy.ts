@@ -1,22 +1,20 @@
 /**
  * Adds a Content Security Policy to each built page. Only the build's own scripts and styles are allowed, by
- * origin or by hash. Strings cannot be run as scripts, and worker URLs must pass the single Trusted Types policy
- * in the worker folder's `trusted.ts`.
+ * origin or by hash. Strings cannot be run as scripts, and worker URLs must pass the Trusted Types policy in
+ * `worker/base/trusted.ts`.
  */
 import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * A worker loaded by URL takes its policy from its own response headers, not from the page (HTML, "initialize
- * worker global scope's policy container"). A `blob:` worker would inherit the page's policy, but Firefox then
- * cannot load the worker's other scripts offline.
+ * The CSP to send in a worker's response headers: a worker loaded by URL does not inherit the page's policy. A
+ * `blob:` worker would inherit it, but Firefox then cannot load that worker's other scripts offline.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
 
 const hashOf = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
-/** Hashes the contents of each inline `<tag>` element. Empty ones (scripts with `src`) are skipped. */
 const inlineHashes = (html: string, tag: 'script' | 'style'): readonly string[] =>
   Array.from(html.matchAll(new RegExp(`<${tag}\\b[^>]*>([^]*?)</${tag}>`, 'g')))
     .map(([, text = '']) => text)
@@ -26,7 +24,6 @@ const inlineHashes = (html: string, tag: 'script' | 'style'): readonly string[] 
 /** Matches `style` and event handler attributes, which the policy's hashes do not allow. */
 const INLINE_ATTRIBUTE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
 
-/** Builds the page's policy. `isSingleFile` means that all assets are inlined in the page. */
 export function policyOf(html: string, isSingleFile: boolean): string {
   const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
@@ -77,7 +74,6 @@ export function contentPolicy({ alone: isSingleFile }: { readonly alone: boolean
   };
 }
 
-/** Makes `vite preview` send the worker policy header that this folder's README recommends. */
 export function workerPolicy(): Plugin {
   return {
     name: 'worker-policy',

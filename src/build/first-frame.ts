@@ -9,7 +9,7 @@ import type { Plugin } from 'vite';
 /** Markup shown before any script runs, prerendered from the app's own components. */
 interface FirstFrameModule {
   firstFrame(): string;
-  /** Shared outline markup that the page keeps referring to after the first frame is replaced. */
+  /** Markup of the map's outlines, which the live page still refers to after it has replaced the prerendered frame. */
   outlines(): string;
   readonly head: {
     readonly title: string;

@@ -5,8 +5,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * The transitive imports of `main.tsx`. The engine and d3 are excluded so that only their used parts are loaded;
- * the service worker is a separate entry.
+ * Chunk of everything that `main.tsx` imports, directly or not. The engine and d3 are excluded so that only their
+ * used parts are loaded, and the service worker because it is a separate entry.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

@@ -7,7 +7,6 @@ import type { Plugin } from 'vite';
 /** Endpoint that returns the page's LAN URLs as a JSON list, most likely first. */
 export const NETWORK_PATH = '/network.json';
 
-/** Serves `NETWORK_PATH` under `vite preview` (`npm start`). */
 export function networkFile(): Plugin {
   return {
     name: 'network-file',

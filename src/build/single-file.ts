@@ -11,7 +11,6 @@ const NAME = 'cap-local.html';
 /** Matches `new Worker(new URL('./x.worker.ts', import.meta.url), …)`, which must be inlined. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w.-]+)', import\.meta\.url\), \{[^}]*\}\)/;
 const TRUSTED = '/src/worker/base/trusted.ts';
-/** Matches links to files in public/, which are turned into `data:` downloads. */
 const PUBLIC_FILE_LINK = /href="([\w.-]+\.(?:txt|json))"/g;
 
 const dataUrl = (type: string, file: string): string =>

@@ -21,17 +21,19 @@ export interface BatchReport {
   readonly runs: number;
   readonly metrics: Readonly<Record<string, Summary>>;
   readonly pooled: Readonly<Record<'latencyMs.read' | 'latencyMs.write', Summary | null>>;
-  /** Present if the runs use the upstream defaults (`--as-shipped`). */
+  /** Present if the runs use the real systems' default settings instead of this project's (`--as-shipped`). */
   readonly asShipped?: true;
 }
 
-/** Skipped requests or full keys in a batch: details from the first affected seed, and the number of affected runs. */
+/**
+ * A warning that some runs of a batch skipped requests or hit a key's size limit: details from the first affected
+ * seed, and the number of affected runs.
+ */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;
 }
 
-/** The result of one run of the batch. */
 interface Result {
   readonly index: number;
   readonly scenario: string;
@@ -42,15 +44,13 @@ interface Result {
   readonly undone: DroppedRequests;
 }
 
-/** How long to simulate each run of a batch and what to measure. */
 export interface BatchRunOptions {
   readonly until: Micros;
   readonly readings: Readings;
-  /** Skip the report and run only the observers that the readings need. */
+  /** Skip the full report and collect only what the requested named metrics (`Reading`) need. */
   readonly readingsOnly: boolean;
 }
 
-/** One worker's runs: `first`, `first + step`, ... below `runs`. */
 interface Share extends BatchRunOptions {
   readonly kind: 'cap-local-share';
   readonly run: Run;
@@ -114,7 +114,8 @@ function simulateSeed(share: Share, index: number): Result {
     index,
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Omit `reasons`: a run lacking a reason would be left out of its mean instead of counting as 0.
+    // Do not average the failure counts in `reasons`: a run without a given reason has no entry for it, so it
+    // would be left out of the mean instead of counting as 0.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),
@@ -145,7 +146,6 @@ function summary(results: readonly Result[]): BatchReport {
   };
 }
 
-/** Shows a run counter on stderr if it is a terminal. */
 class Progress {
   private done = 0;
   private readonly runs: number;

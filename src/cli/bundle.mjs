@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { build } from 'vite';
 
-/** Bundles `src/cli/NAME.ts` and its imports into `folder/NAME.mjs`. Empties `folder` first. */
 export async function bundle(root, name, folder) {
   await build({
     configFile: false,

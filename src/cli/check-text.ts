@@ -1,4 +1,3 @@
-/** Formats the results of `check` as JSON lines or as text. */
 import type { Verdict } from '../engine/index.ts';
 import type { ExplainedRecordOperation, Explanation } from '../history-io/explain.ts';
 import { findingOf, TRANSACTION_LEVELS } from '../history-io/check.ts';
@@ -62,7 +61,6 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   };
 }
 
-/** JSON for one witness operation and its event indices. The blamed one also lists the valid results. */
 function witnessJson(
   operation: ExplainedRecordOperation,
   { operations, blame, fine }: Explanation,
@@ -121,7 +119,6 @@ function summary(judged: readonly JudgedRecord[], words: RecordMessages): string
   return words.judged.all({ ...parts, broken: of('broken') });
 }
 
-/** One-line summary of the histories that could not be parsed, or null if there are none. */
 export function parseErrorSummary(
   judged: readonly JudgedRecord[],
   words: RecordMessages,

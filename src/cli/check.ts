@@ -1,4 +1,3 @@
-/** The `check` command: prints a verdict for each history in a file, in file order. */
 import { createReadStream, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { StreamingDecoder } from '../scenario-io/decode.ts';
@@ -74,7 +73,6 @@ function parsed(argv: readonly string[], words: CliWords) {
   }
 }
 
-/** Parses `text` as JSON (`600`, `null`, `{"asha": 600}`), falling back to the plain string. */
 function valueOf(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -113,7 +111,6 @@ async function* recordsOf(
   yield* reader.end();
 }
 
-/** Shows progress on stderr if it is a terminal. */
 function progress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
 }

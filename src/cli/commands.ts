@@ -1,4 +1,3 @@
-/** Commands shared by the repository's CLI and the installed package, and their dispatcher. */
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import { check, checkUsage } from './check.ts';
 import { languageOf, simulateUsage } from './options.ts';
@@ -38,7 +37,6 @@ export const CLI_COMMANDS = {
   },
 } satisfies Record<string, CliCommand>;
 
-/** Exits quietly when the reader closes the pipe early (`| head`). */
 export function exitOnClosedPipe(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

@@ -1,4 +1,3 @@
-/** Formats a run's findings as report rows and warnings. */
 import type { CliWords } from '../i18n/cli/index.ts';
 import { count, exactSeconds, rupees } from '../i18n/format.ts';
 import type { Findings } from './findings.ts';
@@ -65,13 +64,11 @@ export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...leaderRows(report, words),
 ];
 
-/** Rows for the upstream behaviours that an `--as-shipped` run does not reproduce. */
 export function differenceRows({ notAsShipped = [] }: Findings, { findings }: CliWords): Row[] {
   const known: Readonly<Record<string, string>> = findings.differences;
   return notAsShipped.map((id) => [findings.differs, known[id] ?? id]);
 }
 
-/** Warnings about skipped requests and full keys, which the run's metrics would not reveal. */
 export function findingWarnings(
   { skipped = [], fullKeys = [] }: Pick<Findings, 'skipped' | 'fullKeys'>,
   words: CliWords,

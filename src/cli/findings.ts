@@ -1,4 +1,3 @@
-/** Run results beyond the headline metrics: money, leadership, failure reasons, skipped requests. */
 import {
   Audit,
   LeadershipMeter,
@@ -33,7 +32,10 @@ export interface Findings {
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
-  /** With `--as-shipped`: ids of upstream behaviours that no setting reproduces (`upstream-defaults.ts`). */
+  /**
+   * With `--as-shipped`: ids of the real systems' default behaviours that the simulator cannot reproduce
+   * (`upstream-defaults.ts`).
+   */
   readonly notAsShipped?: readonly string[];
 }
 
@@ -52,7 +54,6 @@ export interface FullKey {
   readonly failed: number;
 }
 
-/** Observes one run to collect its findings and leadership metrics. */
 export class FindingsCollector {
   private audit: Audit | null = null;
   private leadership: LeadershipMeter | null = null;

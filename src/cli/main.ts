@@ -1,4 +1,3 @@
-/** CLI entry point in the repository, started by launch.mjs. Adds the `bench` command. */
 import { BENCH_USAGE, bench } from './bench/index.ts';
 import { CLI_COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
 import type { CliCommand } from './commands.ts';

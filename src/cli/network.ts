@@ -1,8 +1,6 @@
-/** Computes the URLs at which a listening server can be reached. */
 import type { AddressInfo } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
 
-/** The result of `os.networkInterfaces()`. */
 export type Interfaces = NodeJS.Dict<readonly NetworkInterfaceInfo[]>;
 
 export interface NetworkAddress {

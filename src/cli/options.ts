@@ -1,4 +1,3 @@
-/** Parses and validates the options of `simulate`. */
 import { parseArgs } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
@@ -13,24 +12,22 @@ export interface SimulateOptions {
   /** A built-in scenario's name, a file, a link or a bare fragment; null with --list or --help. */
   readonly what: string | null;
   readonly mode: Mode | null;
-  /** Name of one of the scenario's strategies; null if none was given. */
+  /** Name of one of the strategies (alternative configurations) that the scenario defines; null if none was given. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
-  /** Use the upstream systems' default settings instead of this project's. */
+  /** Use the default settings of the real systems being modelled instead of this project's. */
   readonly asShipped: boolean;
   readonly seed: number | null;
   readonly until: Micros | null;
   readonly runs: number | null;
-  /** Names of the only readings that a batch measures. Null means everything. */
+  /** Names of the metrics (`Reading`) to which a batch of runs is limited. Null means all metrics. */
   readonly readings: readonly string[] | null;
   readonly history: string | null;
   /** Export payments to EDN as `update` operations, which only this project's `check` understands. */
   readonly updates: boolean;
   readonly trace: string | null;
-  /** Print the scenario file instead of running it. */
   readonly printScenario: boolean;
   readonly list: boolean;
-  /** Print the usage instead of running. */
   readonly help: boolean;
   readonly json: boolean;
   readonly language: Language;
@@ -136,7 +133,6 @@ export function joinNegativeValues(argv: readonly string[]): string[] {
   return words;
 }
 
-/** Converts a `parseArgs` error into a translated `UsageError`. */
 export function optionError(error: unknown, { usage }: CliWords): UsageError {
   const { code, message } = error as { readonly code?: string; readonly message: string };
   const option = /--?[^\s<'"=]+/.exec(message)?.[0] ?? message;
@@ -149,7 +145,6 @@ export function optionError(error: unknown, { usage }: CliWords): UsageError {
   return new UsageError(describe({ option }));
 }
 
-/** Matches an option's value against `allowed`, ignoring case, and returns the canonical spelling. */
 export function choice(
   words: CliWords,
   option: string,
@@ -162,7 +157,6 @@ export function choice(
   throw new UsageError(words.usage.oneOf({ option, allowed: list, given: value }));
 }
 
-/** Parses an option's value as an integer between `min` and `max`. */
 export function integerOption(
   words: CliWords,
   option: string,
@@ -192,7 +186,8 @@ function setting(words: CliWords, text: string): Run['settings'][number] {
 function scalar(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^-?\d+(\.\d+)?(e-?\d+)?$/i.test(text)) return Number(text);
-  // Round to whole microseconds: scripts compute times such as 1/3 ms. Scenario files are not rounded.
+  // Round to whole microseconds, because a shell script may pass a computed time such as 1/3 ms. Times in scenario
+  // files are not rounded.
   const micros = microsOf(text);
   return micros === null || Number.isInteger(micros) ? text : `${Math.round(micros)} us`;
 }

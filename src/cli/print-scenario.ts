@@ -1,9 +1,7 @@
-/** `simulate --print-scenario`: writes a scenario file that reproduces the run without any options. */
 import { LIMITS, modeOf, parseScenario, strategyOf, writtenScenario } from '../engine/index.ts';
 import type { Run, Scenario } from '../engine/index.ts';
 import { simulateRun } from './report.ts';
 
-/** Serialises the run's scenario, with its interventions merged into the timeline. `run` must be valid. */
 export function scenarioText(run: Run): string {
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);
@@ -11,7 +9,8 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Strategies patch the original scenario and may be invalid on top of another strategy or of settings.
+  // A strategy is a patch to the original scenario. Omit the strategies from the output if one has already been
+  // applied, or if the user's settings make them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -20,8 +19,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates each invariant's `promisedIn` for the run's mode. A strategy or setting can change whether an invariant
- * is promised, and the printed file keeps only the mode.
+ * Updates each invariant's `promisedIn` (the modes that guarantee it) for the run's mode. The run's strategy or
+ * settings can change what is guaranteed, and the printed file records only the mode.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

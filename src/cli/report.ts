@@ -1,4 +1,3 @@
-/** Simulates one run and builds the report that `simulate --json` prints. */
 import {
   convergenceStatusOf,
   createSimulation,
@@ -80,11 +79,14 @@ export interface RunReport extends Findings {
   readonly latencyMs: { readonly read: Percentiles; readonly write: Percentiles };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly metrics: Readonly<Record<string, number>>;
-  /** Readings by name; null if there is nothing to measure. */
+  /** The named metrics (`Reading`), by name. A value is null if the run gave it nothing to measure. */
   readonly readings: Readonly<Record<string, number | null>>;
   /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
-  /** Set for runs with upstream defaults. `asShippedExcept` lists the setting paths that override them. */
+  /**
+   * Set if the run uses the real systems' default settings. `asShippedExcept` lists the paths of the settings that
+   * override those defaults.
+   */
   readonly asShipped?: true;
   readonly asShippedExcept?: readonly string[];
 }
@@ -107,7 +109,6 @@ const CAUSES: readonly CauseKind[] = [
 ];
 const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
 
-/** Simulates a valid run until `until` (null: the scenario's duration), recording into `trace` if given. */
 export function simulateRun(
   run: Run,
   until: Micros | null,
@@ -261,7 +262,6 @@ function latencyOf(simulation: Simulation): RunReport['latencyMs'] {
   return { read: percentiles(read), write: percentiles(write) };
 }
 
-/** The values of K for the `fresh.T.within.K` metrics. */
 const WITHIN = [1, 2, 3, 5, 10];
 
 /**

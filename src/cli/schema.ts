@@ -1,4 +1,3 @@
-/** The `schema` command: converts the schema that validates scenario files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT, scenarioSchema } from '../engine/index.ts';
 import {
@@ -10,7 +9,7 @@ import {
 } from '../i18n/cli/schema.ts';
 
 type Node = Record<string, unknown>;
-/** The only recursive definition. The converter gives it a number, which is replaced with a name. */
+/** The latency schema is the only recursive definition. The JSON Schema converter calls it `0`, and we rename it. */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /** The text of `public/scenario.schema.json`. */
@@ -46,7 +45,6 @@ export function scenarioJsonSchema(): string {
   return `${text.replaceAll(`"#/$defs/${LATENCY.numbered}"`, `"#/$defs/${LATENCY.named}"`)}\n`;
 }
 
-/** Returns `node` with titles and descriptions added recursively. */
 function annotated(node: Node, path: string): Node {
   if (node['pattern'] === TIME_TEXT.source) return { $ref: '#/$defs/time' };
   const title = Object.hasOwn(schemaTitles, path) ? { title: schemaTitles[path] } : {};

@@ -1,4 +1,3 @@
-/** The default command of `cap-local`: serves the built page until the process is stopped. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -23,7 +22,6 @@ const DEFAULTS = { host: '127.0.0.1', port: '4173' };
 const usage = (invocation: CommandPrefix): string =>
   `${invocation('serve')} [--port ${DEFAULTS.port}] [--host ${DEFAULTS.host}] [--open] [--lang en|hi-Latn|hi] [--help]`;
 
-/** Creates the command that serves the built page in `folder`. It resolves once the server listens. */
 export function serveCommand(
   folder: string,
   interfaces: () => Interfaces = networkInterfaces,
@@ -62,7 +60,6 @@ function listed(interfaces: () => Interfaces): Interfaces {
   }
 }
 
-/** Output lines that explain how other devices can open the page, or why they cannot. */
 function reachLines(
   bound: AddressInfo,
   network: readonly NetworkAddress[],
@@ -110,7 +107,6 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** Opens `address` with the program in `$BROWSER`, or else the system's default browser. */
 function openBrowser(address: string, failed: () => void): void {
   const chosen = process.env['BROWSER'];
   const [program = 'xdg-open', ...options] = chosen ? [chosen] : (OPENERS[process.platform] ?? []);

@@ -1,4 +1,3 @@
-/** The `simulate` command: runs one seed or a batch and prints JSON or text. */
 import { writeFileSync } from 'node:fs';
 import {
   AS_SHIPPED,
@@ -29,7 +28,6 @@ import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
 import type { Warning } from './source.ts';
 
-/** Resolves to the text for stdout, plus any warnings for stderr. */
 export async function simulate(
   argv: readonly string[],
   invocation = NPM_RUN,
@@ -64,7 +62,6 @@ export async function simulate(
   return printed(result, warnings, findingWarnings(report, cli), cli);
 }
 
-/** Formats a result as text or JSON, together with the warnings about the input and from the run. */
 function printed(
   result: string | object,
   ofInput: readonly Warning[],
@@ -101,11 +98,10 @@ interface Chosen {
   readonly warnings: readonly Warning[];
 }
 
-/** Loads the run and applies the command-line options. Throws a `UsageError` if the result is invalid. */
 function chosenRun(what: string, options: SimulateOptions, words: CliWords): Chosen {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // A strategy sets its own mode, unless `--mode` is also given.
+  // With `--strategy`, leave the mode to the strategy, unless `--mode` is also given.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

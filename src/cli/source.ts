@@ -1,7 +1,3 @@
-/**
- * Resolves the CLI's first argument: a built-in scenario or system, a share link, a scenario file, a saved run or
- * a system file.
- */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
@@ -30,7 +26,6 @@ export interface Warning {
 
 export interface Source {
   readonly run: Run;
-  /** Warnings about the source text itself. */
   readonly warnings: readonly Warning[];
   /** Simulated time at which the run was saved; 0 for a new run. */
   readonly saved: Micros;
@@ -66,7 +61,6 @@ function migrationWarnings(migrated: true | undefined, { problems }: CliWords): 
   return migrated ? [{ text: `${made({ newer: false })} ${change}`, place: '' }] : [];
 }
 
-/** Truncates a link for use in an error message. */
 function shortened(link: string): string {
   const shown = 40;
   return link.length > shown ? `${link.slice(0, shown)}…` : link;
@@ -127,7 +121,6 @@ function endOfInterventions(run: Run): Micros {
   return Math.max(0, ...ends);
 }
 
-/** Formats a position: "line 31", or "line 31, column 4" for a JSON syntax error. */
 function placeIn(
   { problems }: CliWords,
   { line, column }: Readonly<Record<string, string | number>>,

@@ -1,5 +1,3 @@
-/** Summary statistics over the numeric fields of run reports. */
-
 export interface Summary {
   count: number;
   mean: number;
@@ -25,7 +23,6 @@ export function interpolatedQuantile(sorted: ArrayLike<number>, share: number): 
   return low + (high - low) * (rank - below);
 }
 
-/** Returns null if `values` is empty. Does not modify `values`. */
 export function summarise(values: readonly number[]): Summary | null {
   if (values.length === 0) return null;
   const sorted = Float64Array.from(values).sort();

@@ -1,4 +1,7 @@
-/** Runs swarm seeds on all cores, striped across workers. The result does not depend on thread scheduling. */
+/**
+ * Runs randomized fault-injection (swarm) simulations on all cores, with the seeds striped across workers. The
+ * result does not depend on thread scheduling.
+ */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -19,7 +22,6 @@ export interface SwarmResult {
   } | null;
 }
 
-/** The result of one seed. */
 interface SeedResult {
   readonly index: number;
   readonly breach: SwarmFailure | null;
@@ -35,7 +37,6 @@ export interface SwarmRequest {
   readonly links: boolean;
 }
 
-/** One worker's seeds: `from + first`, `from + first + step`, ... */
 interface Share extends SwarmRequest {
   readonly kind: 'cap-local-swarm';
   readonly first: number;
@@ -77,7 +78,6 @@ export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promi
   };
 }
 
-/** Runs one worker. `shouldStop` receives each seed's result and returns true to end the worker. */
 function tryShare(share: Share, shouldStop: (tried: SeedResult) => boolean): Promise<void> {
   return new Promise((resolve, reject) => {
     const worker = new Worker(fileURLToPath(import.meta.url), { workerData: share });

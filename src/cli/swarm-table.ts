@@ -19,7 +19,10 @@ interface Row {
   readonly sound: { readonly runs: number; readonly broken: number };
 }
 
-/** Builds the table. `runs` is the seed budget for finding each bug and sets the number of control runs. */
+/**
+ * Builds the table of injected bugs. `runs` is both the number of seeds to try per bug and the number of control
+ * runs without the bug.
+ */
 export async function bugTable(
   bugs: readonly Bug[],
   from: number,

@@ -1,4 +1,3 @@
-/** The `swarm` command: random runs with random faults, checked for safety and liveness properties. */
 import { parseArgs } from 'node:util';
 import {
   DEFAULT_PROFILE,

@@ -1,4 +1,4 @@
-/** `schema --system`: the format of system files as JSON Schema, made from the schema that judges them. */
+/** `schema --system`: converts the validation schema of case study ("system") files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
@@ -8,14 +8,20 @@ import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
-/** A lazy schema chooses by its input, and the converter would see one choice only. These reach them all. */
+/**
+ * A lazy schema picks a branch by its input, so the converter would see only one branch. These sample inputs reach
+ * every branch.
+ */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 
 const unique = (nodes: readonly Node[]): Node[] => [
   ...new Map(nodes.map((node) => [JSON.stringify(node), node])).values(),
 ];
 
-/** Measures that take the same fields become one option. */
+/**
+ * Merges the alternatives of a schema union that differ only in their `measure` name into one, with an enum of the
+ * names.
+ */
 function mergedByMeasure(options: readonly Node[]): Node[] {
   const groups = new Map<string, { option: Node; fields: Node; names: unknown[] }>();
   for (const option of options) {
@@ -30,7 +36,6 @@ function mergedByMeasure(options: readonly Node[]): Node[] {
   }));
 }
 
-/** A copy of a schema, or of any part of one, with each part for which `replace` returns another. */
 function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
   if (typeof part !== 'object' || part === null || part instanceof RegExp) return part;
   if (Array.isArray(part)) return part.map((item) => mapped(item, replace));

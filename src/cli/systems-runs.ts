@@ -1,4 +1,4 @@
-/** Runs a system's seeds on all cores. The result does not depend on thread scheduling. */
+/** Simulates a case study with many seeds on all cores. The result does not depend on thread scheduling. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -7,13 +7,11 @@ import type { Borne } from '../engine/index.ts';
 import { distinct, measureClaims } from '../engine/internal.ts';
 import type { Claim, SystemRecord } from '../engine/internal.ts';
 
-/** The values measured in one run, by claim id. */
 interface Measured {
   readonly seed: number;
   readonly values: ReadonlyMap<string, number>;
 }
 
-/** One worker's runs: `first`, `first + step`, ... */
 interface Share {
   readonly kind: 'cap-local-systems';
   readonly system: SystemRecord;
@@ -28,13 +26,12 @@ export interface EvaluatedClaim {
   readonly borne: Borne;
 }
 
-/** Evaluates each claim over `runs` seeds starting at `from`. */
 export async function claimsOf(
   { scenario, variants, readings, claims }: SystemRecord,
   from: number,
   runs: number,
 ): Promise<EvaluatedClaim[]> {
-  // Copy only the data: a built-in system also holds a function, which cannot be sent to a worker.
+  // Copy only the data: a built-in case study also holds a function, which cannot be sent to a worker.
   const system = { scenario, variants, readings, claims };
   const step = availableParallelism();
   const shares = Array.from({ length: step }, (_, first) =>

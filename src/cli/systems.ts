@@ -1,4 +1,3 @@
-/** The `systems` command: compares each system's claims with measurements from its runs. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
@@ -27,7 +26,7 @@ export const systemsUsage = (invocation: CommandPrefix): string =>
 const RUNS = 20;
 const RUNS_MAX = 100_000;
 
-/** A claim and its measured result, as printed. */
+/** One printed row: a claim that a case study makes about a metric, and the measured result. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   /** Claimed range for the mean of 100 or more runs, if the claim has one. */
   readonly meanRange?: Claim['mean'];
@@ -116,7 +115,10 @@ export async function systems(
   };
 }
 
-/** For a claim without a sentence: its reading's label, with its strategy and variant. */
+/**
+ * Fallback text for a claim that has no description: the label of the metric it concerns, plus its strategy and
+ * variant.
+ */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

@@ -1,4 +1,3 @@
-/** Formats `simulate` results as short text that fits a terminal. */
 import type { Scenario } from '../engine/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';
@@ -91,7 +90,6 @@ export function reportText(report: RunReport, words: CliWords): string {
   ]);
 }
 
-/** The report row that says a run uses upstream defaults; empty for other runs. */
 function defaults(
   { asShipped, asShippedExcept = [] }: RunReport,
   { report }: CliWords,
@@ -101,7 +99,6 @@ function defaults(
   return [[report.defaults, own === '' ? report.asShipped : report.asShippedExcept({ own })]];
 }
 
-/** Describes convergence: the time taken since the last heal or restart, or else when it was reached. */
 function caughtUp(
   { convergedAtMs, caughtUpMs, eventual }: RunReport['consistency'],
   words: CliWords,
@@ -117,7 +114,6 @@ function caughtUp(
 const isAllUnchecked = ({ consistency, operations }: RunReport): boolean =>
   consistency.unchecked?.operations === operations.invoked;
 
-/** The report row for keys that were not checked for linearizability. */
 function uncheckedRows(
   { consistency: { unchecked } }: RunReport,
   words: CliWords,
@@ -127,7 +123,6 @@ function uncheckedRows(
   return [[words.report.unchecked, words.report.uncheckedAre(what)]];
 }
 
-/** Formats the linearizability verdict, with violation counts by cause. */
 function linearizabilityText(report: RunReport, words: CliWords): string {
   const { consistency, operations } = report;
   const { none, noRegisters, okInPart, violated, unknown } = words.report.verdicts;

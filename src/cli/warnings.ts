@@ -1,4 +1,3 @@
-/** Warnings about valid input that is probably unintended. Printed on stderr and in `--json`. */
 import {
   AS_SHIPPED,
   modeOf,
@@ -16,10 +15,8 @@ import type { SimulateOptions } from './options.ts';
 import type { Source, Warning } from './source.ts';
 import { forTerminal } from './usage.ts';
 
-/** Maximum number of scenario warnings listed individually. */
 const MAX_LISTED_WARNINGS = 3;
 
-/** Collects the warnings for a run that resolves to `scenario` and is simulated until `end`. */
 export function warningsOf(
   run: Run,
   scenario: Scenario,
@@ -29,7 +26,8 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Warnings caused by `--set` have no location in a file.
+  // Only warnings that the scenario has without the CLI options get a file location; those caused by `--set` have
+  // none.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -55,13 +53,13 @@ function scenarioWarningsIn(run: Run): readonly ScenarioWarning[] {
 
 const LEVELS = ['read', 'write', 'quorum', 'readRepair'] as const;
 
-/** Warns about what `--mode` does not change: non-switchable services and explicit consistency levels. */
 function modeIgnored(
   run: Run,
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn off upstream defaults, so that their levels do not count as set by the service.
+  // Turn off `--as-shipped`, so that the read and write levels it supplies are not mistaken for levels that the
+  // scenario sets.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];
@@ -86,7 +84,6 @@ function modeIgnored(
   return [warnings.ownLevels({ mode, fields })];
 }
 
-/** Warns about interventions after `end`, including timeline entries past the scenario's duration. */
 function leftOut(run: Run, scenario: Scenario, end: Micros, { warnings }: CliWords): string[] {
   const beyond = scenario.timeline.filter(({ at }) => at > scenario.duration);
   const late = [...beyond, ...run.interventions].filter(({ at }) => at > end);
@@ -95,7 +92,6 @@ function leftOut(run: Run, scenario: Scenario, end: Micros, { warnings }: CliWor
   return [warnings.leftOut({ n: String(late.length), end: exactSeconds(end), last })];
 }
 
-/** Warns about keys with `limit: 'share'` whose replicas overwrite instead of merging. */
 function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[] {
   return Object.entries(services).flatMap(([id, { keys = {} }]) =>
     Object.entries(keys)

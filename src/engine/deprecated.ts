@@ -1,4 +1,4 @@
-/** Released names of what has since been renamed. Each is deprecated in favour of the name on its left. */
+/** Released names that have since been renamed. Each alias is deprecated in favour of the name on its left. */
 export {
   type OrderCycle as Contradiction,
   reindexCycle as placedIn,

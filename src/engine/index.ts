@@ -35,7 +35,6 @@ export type { RaftScenarioSettings } from './protocol/raft/settings-schema.ts';
 export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
 export type { ReplyMessage } from './kernel/envelopes.ts';
 
-// Runs and scenarios as data: types, parsing and the built-in scenarios.
 export * from './scenario/types.ts';
 export { BUILT_IN, builtIn } from './scenario/library/index.ts';
 export { mumbai } from './scenario/library/mumbai.ts';
@@ -95,7 +94,6 @@ export type {
   OwnNumber,
 } from './scenario/as-shipped.ts';
 
-// Static analysis of a scenario.
 export { quorumAnalysisOf } from './scenario/quorum-analysis.ts';
 export type {
   QuorumAnalysis,
@@ -115,7 +113,6 @@ export type { NamedPeriod, NamedSide, Side } from './scenario/sides.ts';
 export { dynamoConfig } from './protocol/dynamo/config.ts';
 export { STORM_BANDWIDTH, STORM_LOSS, STORM_SLOWER } from './network/conditions.ts';
 
-// Simulation and metrics.
 export { composeSimulation } from './scenario/compose.ts';
 export type { SimulationOptions } from './scenario/compose.ts';
 export { createSimulation } from './scenario/create.ts';
@@ -139,7 +136,6 @@ export { migratedRun } from './scenario/migrate.ts';
 export { skippedIn } from './scenario/skipped.ts';
 export { latencies, nearestRankQuantile } from './measure/latency.ts';
 
-// Experiments that compare the engine's measurements with published results.
 export { EXPERIMENTS } from './laboratory/experiments.ts';
 export { fitOf, estimateRows, runExperiment } from './laboratory/experiment.ts';
 export type {
@@ -157,7 +153,6 @@ export type { Subject } from './laboratory/subject.ts';
 export { firstElection } from './measure/first-election.ts';
 export { countOlderThanStated, readBack } from './measure/read-back.ts';
 
-// Consistency checkers for simulated and imported histories.
 export { judgeTransactions } from './checker/weak/transactional.ts';
 export type { TransactionsJudged } from './checker/weak/transactional.ts';
 export { transactionsOf } from './checker/weak/transactions.ts';
@@ -197,7 +192,6 @@ export { judgeRecordedDomain } from './checker/domain/judge.ts';
 export type { DomainJudged } from './checker/domain/judge.ts';
 export type { Breach, InvariantJudgement as InvariantJudged } from './checker/domain/invariant.ts';
 
-// Swarm testing: random runs, checked properties and injected bugs.
 export { BUGS } from './swarm/bugs.ts';
 export type { Bug } from './swarm/bug.ts';
 export { DEFAULT_PROFILE, withoutBug } from './swarm/profile.ts';
@@ -209,19 +203,16 @@ export type { SwarmRun } from './swarm/draw.ts';
 export type { SwarmFailure, SwarmViolation } from './swarm/swarm.ts';
 export type { RaftEvidence } from './swarm/raft/evidence.ts';
 
-// Modelled systems and their claims.
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
 export type { Deed, Try } from './systems/deprecated-story.ts';
 
-// Payment methods that approve first and settle later, and their reconciliation.
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';
 export { FLOOR_LIMIT } from './datatypes/flow/tables.ts';
 export type { Reconciliation, Conflict } from './scenario/reconciliation.ts';
 export type { PaymentMethod } from './scenario/balances.ts';
 
-// Lessons, whose predictions and goals are graded from runs.
 export { LESSON_LIMITS } from './lesson/types.ts';
 export type * from './lesson/types.ts';
 export { LESSONS } from './lesson/library/index.ts';

@@ -41,7 +41,7 @@ export {
 } from './reading/evaluate.ts';
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
-export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
+export { PLACEHOLDER, loadText, readingsInTemplate, textIn } from './systems/text.ts';
 export type { Language, SystemText } from './systems/text.ts';
 export { bankOf } from './datatypes/record.ts';
 export { SECOND, parentOperation } from './model.ts';

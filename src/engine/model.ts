@@ -35,7 +35,6 @@ export function operationId(client: ClientId, ordinal: number): OperationId {
 export function clientOf(id: OperationId): ClientId {
   return Math.floor(id / ORDINALS) - 1;
 }
-/** The operation's ordinal among its client's operations. */
 export function ordinalOf(id: OperationId): number {
   // Ids exceed 32 bits, where `%` is many times slower than division.
   return id - Math.floor(id / ORDINALS) * ORDINALS;
@@ -43,7 +42,7 @@ export function ordinalOf(id: OperationId): number {
 
 /** Client indices from this value up are reserved for services that call other services. */
 export const CALLERS = 2 ** 20;
-/** Number of call ids reserved for each client operation. */
+/** Number of ids reserved for the service-to-service calls made for each client operation. */
 export const STEPS = 16;
 
 /** Returns the client operation behind a service-to-service call. Other ids are returned unchanged. */
@@ -66,7 +65,6 @@ export function appended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
-/** Immutable JSON data. */
 export type Json =
   null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
@@ -81,7 +79,6 @@ export interface Content {
 /** True if the content has only `data`, so it can be copied without a much slower spread. */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
-/** The value of a key: its content and version id. */
 export interface Value extends Content {
   readonly id: VersionId;
   /**
@@ -99,23 +96,24 @@ export type Operation =
   | { readonly f: 'update'; readonly key: Key; readonly change: Change }
   | { readonly f: 'cas'; readonly key: Key; readonly expected: VersionId; readonly data: number };
 
-/** The modification that an update applies to the state it read. */
 export type Change =
   /** Subtracts `amount` rupees; declined if the balance would go below zero. */
   | { readonly kind: 'pay'; readonly amount: number }
   /** Adds `amount`, which may be negative; never declined. */
   | { readonly kind: 'add'; readonly amount: number }
-  /** An operation specific to the key's data type, named in that type's `acts`. */
+  /**
+   * An operation specific to the key's data type, such as adding an item to a set. `name` is one of the type's
+   * `acts`.
+   */
   | { readonly kind: 'act'; readonly name: string; readonly fields: ChangeFields };
 
-/** The rupees that a change adds or subtracts; 0 for kind `act`. */
+/** The rupees that a change adds or subtracts; 0 for a type-specific operation (`act`). */
 export const amountOf = (change: Change | Replacement): number =>
   change.kind === 'act' ? 0 : change.amount;
 
-/** The named string and integer arguments of a data-type-specific change. */
 export type ChangeFields = Readonly<Record<string, string | number>>;
 
-/** A manual request to overwrite the value with `amount`. Sent as a `write`. */
+/** A user's or script's request to overwrite the value with `amount`. Sent as a `write`. */
 export interface Replacement {
   readonly kind: 'set';
   readonly amount: number;
@@ -126,7 +124,7 @@ export interface Request {
   readonly id: OperationId;
   readonly client: ClientId;
   readonly op: Operation;
-  /** For a change of kind `act`: the content that the client last saw for the key, if any. */
+  /** For a type-specific operation (`act`): the content that the client last saw for the key, if any. */
   readonly shown?: Content;
 }
 
@@ -136,7 +134,7 @@ export interface Request {
  */
 export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 
-/** The reason for an outcome other than `ok`. Each needs a sentence in i18n/. */
+/** The reason for an outcome other than `ok`. Each reason needs a description in i18n/. */
 export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
@@ -146,8 +144,8 @@ export type Why =
   | 'overload' //         A bounded queue was full.
   | 'mismatch' // Compare-and-set found a different version.
   | 'insufficient' // Declined: the balance is too low.
-  | 'partition-limit' // The limit on approvals without the unreachable replicas is used up.
-  | 'share-limit' // This replica's share is too small, though the total may be enough.
+  | 'partition-limit' // The replica has approved as much as it may without confirmation from the unreachable replicas.
+  | 'share-limit' // This replica's share of the stock or balance is too small, though the total may be enough.
   | 'size-limit' // The key has reached the simulator's size limit, given in `Reply.limit`.
   | 'returned' // Declined: another service did not do its part, and the request was rolled back.
   | 'unsupported'
@@ -155,7 +153,6 @@ export type Why =
   | 'breaker-open' // The circuit breaker is open because a required service timed out recently.
   | 'replica-down'; // The client's replica was down or refused the connection.
 
-/** A replica's reply to a client request. */
 export interface Reply {
   readonly outcome: Outcome;
   readonly why?: Why;
@@ -174,7 +171,10 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/** A message's purpose. Determines its shape on the map and keys its random delay and loss. */
+/**
+ * A message's purpose. It determines the shape drawn for the message on the map, and is hashed into its random
+ * delay and loss.
+ */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -184,7 +184,7 @@ export interface ProtocolTypes {
   Record: { readonly kind: string };
   Timer: string;
   Message: { readonly kind: string };
-  /** The recorded reason for a step: a kind and parameters, never display text. */
+  /** An event that the protocol reports to explain what it did: a kind and parameters, never display text. */
   Note: { readonly kind: string };
 }
 
@@ -260,19 +260,17 @@ export interface Out<T extends ProtocolTypes> {
   note(note: T['Note']): void;
   /**
    * Calls another service as a client. A reply arrives as a `returned` input. Each `attempt` (from 0) tries that
-   * service's next replica, nearest first. `era` distinguishes attempts that reuse a number.
+   * service's next replica, nearest first. `era` (the leader's term) distinguishes attempts with the same number.
    */
   call(service: string, request: Request, attempt: number, era: number): void;
 }
 
-/** The replica state exposed to value labels, the inspector and the measures. */
 export interface ReplicaFacts {
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';
   readonly term: number;
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly lastLogIndex: number;
-  /** Number of hints stored here for other replicas. */
   readonly hints: number;
 }
 
@@ -298,7 +296,6 @@ export interface VoterGroups {
 /** How replicas agree. `log`: they apply one shared log. `versions`: the newer version of each key wins. */
 export type AgreesBy = 'log' | 'versions';
 
-/** A protocol's identity, for code that does not run the protocol. */
 export interface ProtocolInfo {
   readonly name: string;
   readonly agreesBy: AgreesBy;

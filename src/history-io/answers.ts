@@ -1,4 +1,3 @@
-/** Checks that completions match their invocations, and expands Jepsen's and Elle's short forms. */
 import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import type { Warnings } from './warnings.ts';
@@ -26,7 +25,6 @@ const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>
   'multi-register': ['txn', []],
 };
 
-/** Expands the event's short forms: nil for an empty value, and reads without a value. */
 export function spelledOut(model: RecordedModel, event: RecordedEvent): RecordedEvent {
   const { type, f, value } = event;
   const empty = EMPTY[model];

@@ -23,7 +23,6 @@ import { saysAbsent } from './status.ts';
 import { Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
-/** An event as parsed, before its fields are validated. */
 export interface RawEvent {
   readonly process: unknown;
   readonly type: unknown;
@@ -35,14 +34,16 @@ export interface RawEvent {
   readonly others?: Readonly<Record<string, unknown>>;
 }
 
-/** Metadata that the file gives for a history. Missing items are undefined. */
 export interface HistoryMetadata {
   readonly id: string;
   readonly model: RecordedModel | undefined;
   readonly init: unknown;
   /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
   readonly independent: boolean | undefined;
-  /** True if the file names the model, as our exports do. The history may then be empty or unanswered. */
+  /**
+   * True if the file names the model, as our exports do. The history is then accepted even if it is empty or has
+   * no replies.
+   */
   readonly isDeclared: boolean;
 }
 
@@ -68,13 +69,11 @@ const NEUTRAL = new Set(['index', 'time', 'node', 'final?']);
 /** Jepsen event fields that explain a `fail` or `info` completion. */
 const REASONS = new Set(['error', 'exception']);
 
-/** Operations that create their key. */
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
 
 export class HistoryBuilder {
   readonly warnings = new Warnings();
   private events: RecordedEvent[] = [];
-  /** Source line of each event. */
   readonly lines: number[] = [];
   private readonly open = new Map<number | string, Open>();
   /** Processes whose last operation ended in `info`, with the line of that event. */
@@ -82,7 +81,10 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the history starts with a transaction's completion: the error to throw if an invocation follows. */
+  /**
+   * Set if the history starts with a completed transaction, and so is assumed to record no invocations. This error
+   * is thrown if one appears after all.
+   */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -157,7 +159,6 @@ export class HistoryBuilder {
     if (event.type === 'info') this.crashed.set(event.process, line);
   }
 
-  /** Returns the history, or throws a RecordError for the offending line. */
   build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
     const { id, model: named, init, isDeclared } = metadata;
     if (this.events.length === 0 && !isDeclared) throw new RecordError('no-history', line);
@@ -205,7 +206,8 @@ export class HistoryBuilder {
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // Evidence that a key exists: per key, and per process as of its invocation.
+    // Evidence that a key exists: `existing` has it by key, and `before` has it by process, as of that process's
+    // last invocation.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -237,7 +239,6 @@ export class HistoryBuilder {
     throw new RecordError('unsuited', this.lines[at]!, parameters);
   }
 
-  /** Moves each event's key from its value into the `key` field. */
   private separated(): RecordedEvent[] {
     const asked = new Map<number | string, { readonly key: string; readonly line: number }>();
     return this.events.map((event, at) => {
@@ -277,7 +278,6 @@ export class HistoryBuilder {
 const completesNothing = ({ process, type }: RecordedEvent, line: number): RecordError =>
   new RecordError('completes-nothing', line, { process: inputExcerpt(process), type });
 
-/** The most likely initial state, for the whole history or per key. */
 function firstOf(beginnings: readonly InitialCandidates[]): unknown {
   const [only] = beginnings;
   if (beginnings.length === 1 && only!.key === null) return only!.values[0];

@@ -1,4 +1,3 @@
-/** Warnings that qualify a history's verdict. */
 import { firstUnder, judgeConvergence, judgeLinearizable } from '../engine/index.ts';
 import type {
   ConvergenceJudgement,
@@ -41,7 +40,6 @@ export function initialWarnings(
   return warnings.all;
 }
 
-/** Caveats for a history with no violation, such as having no completed reads. */
 export function answerWarnings(
   history: RecordedHistory,
   judgement: Judgement | ConvergenceJudgement,

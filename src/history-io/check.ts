@@ -1,4 +1,3 @@
-/** Runs the checkers on a parsed history, producing the result that the UI and the CLI show. */
 import {
   byKey,
   isEventualModel,
@@ -65,7 +64,6 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       > | null;
       /** The first violation of each domain invariant, regardless of the consistency model. */
       readonly breaches: readonly FirstBreach[];
-      /** Explanation of the violation, if there is one and a proof is known. */
       readonly explanation: Explanation | null;
       /** Line of the first violating event. Null if there is none, or events do not have their own lines. */
       readonly badLine: number | null;
@@ -95,7 +93,8 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // A history without results passes trivially, and the parser may have missed them: report unknown.
+  // Report unknown for a history without any results: it passes trivially, and the parser may simply have missed
+  // them.
   const isUnanswered = !hasResults(record.history) && !record.isDeclared;
   const { ifAnswered } = record;
   const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
@@ -109,7 +108,10 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   };
 }
 
-/** Domain violations that rule out any linearization. The search then only locates the first bad event. */
+/**
+ * Invariant violations that by themselves rule out linearizability. The search is then needed only to locate the
+ * first violating event.
+ */
 const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
@@ -162,8 +164,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * Result for a model that promises no total order, so no search is run. As in the live check, `unchecked` is ok,
- * with a warning that counts the operations. `merging` stays unknown, as released.
+ * Result for a model that promises no total order, so no search is run. `unchecked` is ok, as in the live check,
+ * with a warning that counts the operations. `merging` is unknown, as in earlier releases.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
@@ -230,7 +232,7 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // An undecided candidate ranks above a violated one.
+    // An initial value with an undecided verdict ranks above any that leads to a violation.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);
@@ -245,7 +247,6 @@ function judged(history: RecordedHistory, options: JudgeOptions): AnyJudgement {
   return judgeLinearizable(history, options);
 }
 
-/** Models that define their own initial state, so none is reported as assumed. */
 const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
 
 function judgeSessions({
@@ -323,7 +324,6 @@ function firstBad(events: number, holds: (until: number) => boolean): number {
   return bad - 1;
 }
 
-/** The overall verdict. For transactions, the worst verdict of any level. */
 export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';
   if (judged.kind === 'history') return judged.judgement.verdict;

@@ -1,5 +1,5 @@
 /**
- * Exports a run as a Chrome trace for ui.perfetto.dev and chrome://tracing: operations, messages, replica notes
+ * Exports a run as a Chrome trace for ui.perfetto.dev and chrome://tracing: operations, messages, protocol events
  * and faults, in simulated microseconds.
  *
  * Events on one thread may nest but not partly overlap, so each message is an async event pair with its own id,
@@ -32,7 +32,6 @@ const PROCESS = { clients: 1, messages: 2, replicas: 3, cables: 4, faults: 5 } a
 /** Display names of clients and hosts by id. Unlisted ones are shown by id. */
 export type TraceNames = Readonly<Record<string, string>>;
 
-/** The time interval of a fault. */
 interface Band {
   readonly name: string;
   readonly from: Micros;
@@ -65,7 +64,6 @@ export class ChromeTrace {
     this.open.clear();
   }
 
-  /** The trace as JSON file content. */
   text(simulation: Simulation): string {
     return `${JSON.stringify({ displayTimeUnit: 'ms', traceEvents: this.events(simulation) })}\n`;
   }
@@ -95,7 +93,6 @@ export class ChromeTrace {
   }
 }
 
-/** Times at which an intervention changes the set of active faults. */
 const faultChangeTimes = (intervention: Intervention): readonly Micros[] =>
   intervention.kind === 'storm'
     ? [intervention.at, intervention.at + intervention.duration]
@@ -131,7 +128,6 @@ const title = (kind: 'process' | 'thread', pid: number, tid: number, name: strin
 const hostOf = ({ scenario }: Simulation, host: number): string =>
   scenario.hosts[host]?.id ?? String(host);
 
-/** Formats a name with its id, such as "Customer 6 (crowd-6)". */
 const withId = (names: TraceNames, id: string): string =>
   Object.hasOwn(names, id) && names[id] !== id ? `${names[id]} (${id})` : id;
 
@@ -160,7 +156,6 @@ function operations({ history, now }: Simulation): TraceEvent[] {
   }));
 }
 
-/** Display name of a message endpoint: a replica's host, or a client if `end` is negative. */
 function endpointName(simulation: Simulation, names: TraceNames, end: Flight['from']): string {
   const { scenario, replicas } = simulation;
   const id =
@@ -184,7 +179,7 @@ function message(
   { flight, endedAt, after }: Passage,
 ): readonly TraceEvent[] {
   const { id, sentAt, serves, fate, death } = flight;
-  // The message was lost and its retransmission is still in the future.
+  // Skip a message that was lost and whose retransmission is still in the future.
   if (sentAt > simulation.now) return [];
   const same = {
     name: messageName(simulation, names, flight),

@@ -17,7 +17,6 @@ interface Header extends Partial<HistoryMetadata> {
   readonly events?: unknown;
 }
 
-/** The history being parsed. */
 interface Current {
   readonly builder: HistoryBuilder;
   readonly line: number;
@@ -116,7 +115,7 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // An unbracketed history is the whole file, so stop parsing.
+      // A history without brackets fills the whole file, so no other can follow this error: stop parsing.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

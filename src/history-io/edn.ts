@@ -68,17 +68,14 @@ export class EdnText {
     this.at = 0;
   }
 
-  /** Marks the end of input, after which an unfinished value is an error. */
   end(): void {
     this.ended = true;
   }
 
-  /** Line number of the current read position. */
   get lineNumber(): number {
     return this.lineAt(this.at);
   }
 
-  /** The unread input. */
   get rest(): string {
     return this.text.slice(this.at);
   }
@@ -148,7 +145,7 @@ export class EdnText {
 
   private lineAt(position: number): number {
     if (position < this.counted) {
-      // Only error messages look backwards, to an opening bracket.
+      // Count lines backwards. Only error messages need this, to locate an opening bracket.
       return this.line - newlines(this.text, position, this.counted);
     }
     this.line += newlines(this.text, this.counted, position);
@@ -156,7 +153,6 @@ export class EdnText {
     return this.line;
   }
 
-  /** Handles running out of input inside the value that starts at `from`. */
   private open(from: number): never {
     if (!this.ended) throw new NeedMoreInput();
     throw new RecordError('unclosed', this.lineAt(from), { opener: this.text[from]! });
@@ -170,7 +166,6 @@ export class EdnText {
     return found;
   }
 
-  /** Skips whitespace, comments and values discarded by `#_`. */
   private skip(depth: number): void {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
@@ -215,7 +210,6 @@ export class EdnText {
     }
     const token = this.match(TOKEN)!;
     if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
-    // Drop the tag and return the tagged value.
     if (token.startsWith('#') && !token.startsWith('##')) return this.value(depth + 1);
     const known = atom(token);
     return known === undefined ? this.refuse(token, from) : known;
@@ -315,7 +309,6 @@ function atom(token: string): Edn | undefined {
   return new BareWord(token);
 }
 
-/** Converts an EDN value to the string used as its map key. */
 export function ednKeyName(key: Edn): string {
   if (key instanceof BareWord) return key.word;
   return typeof key === 'string' ? key : JSON.stringify(key);

@@ -31,12 +31,12 @@ export interface Explanation {
   readonly operations: readonly ExplainedRecordOperation[];
   readonly contradiction: OrderCycle | null;
   /**
-   * Why no order can explain a read. Besides the kinds of session proofs:
+   * Why no order can explain a read. Besides the kinds of invalid read in `ModelProof`:
    * - refused: it returned the value of the second operation, which failed
    * - several: a transaction's own reads and writes are inconsistent
    * - duplicate, disorder: a list has repeated or misordered elements
    * - unproven: only the offending operation is known; the proof is too long
-   * - the rest: a set or counter does not converge
+   * - any other kind: a set or counter does not converge
    */
   readonly flaw:
     | Exclude<ModelProof['kind'], 'cycle' | 'search'>
@@ -66,7 +66,7 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** The flaw for an anomaly that a single result shows. Returns null for cycle anomalies. */
+/** The `flaw` to report for an anomaly that a single result reveals. Returns null for cycle anomalies. */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
@@ -132,7 +132,6 @@ const flawOf = (kind: ModelProof['kind']): Explanation['flaw'] =>
 
 type Describer = (at: number) => ExplainedRecordOperation;
 
-/** Returns a lookup from operation index to the operation's description. */
 export const operationDescriber =
   (operations: readonly RecordedOperation[]): Describer =>
   (at) => {
@@ -151,7 +150,7 @@ export function explainTransactions(
   }
   const describe: Describer = (at) => {
     const { session, accesses } = transactions[at]!;
-    // Keys with a single writer rarely cause the conflict, so prefer to show the contested ones.
+    // Keys with a single writer rarely cause the conflict, so prefer to show only the keys with several.
     const contested = accesses.filter(({ key }) => writers.get(key)! > 1);
     const shown = contested.length > 0 ? contested : accesses;
     const steps = shown.map(({ f, key, value }) => [f, key, value]);
@@ -162,8 +161,8 @@ export function explainTransactions(
 }
 
 /**
- * A proof orders two writes because a reader saw one and still read the other. If there is exactly one such
- * reader, restate the cycle around it: the reader comes both after and before a write.
+ * A proof may order write A before write B because a reader had seen A and still read B. If it has exactly one
+ * such reader, restates the cycle around that reader, which must come both after and before A.
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);

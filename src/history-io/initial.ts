@@ -1,11 +1,9 @@
-/** Infers the initial state of a history whose file does not give one. */
 import { byKey, operationsOf } from '../engine/index.ts';
 import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
 
 /** Maximum number of candidate initial values to check per key. */
 const POSSIBLE = 8;
 
-/** Candidate initial states for one key or for the whole history. */
 export interface InitialCandidates {
   /** Null means the whole history. */
   readonly key: string | null;
@@ -45,11 +43,12 @@ export function initialCandidates(
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
-    // A key found absent started absent, unless nil was written to it.
+    // If a key was found absent, its initial value is nil, unless nil was written to it.
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's model a nil read is unknown. If that model was only inferred, a first nil means absent.
+      // In Jepsen's model a read of nil means an unknown result. But if that model was only inferred, take a nil
+      // from the key's first read to mean that the key started absent.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -105,8 +104,8 @@ class Origins {
   }
 
   /**
-   * Flags a value read from the key when it had been written only to other keys. If it is later written to this
-   * key too, values are reused, so it is not rejected as an initial value.
+   * Reports a suspect initial value: one read from this key after it was written only to other keys. If it is
+   * later written to this key too, the test reuses values, so it is reported but not rejected.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;

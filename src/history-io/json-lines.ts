@@ -36,7 +36,10 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /** The first unparsable line. It may have held an event, so the line-by-line history is discarded. */
+  /**
+   * The error for the first unparsable line. That line may have held an event, so a history given as one event per
+   * line is then discarded.
+   */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {

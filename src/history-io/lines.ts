@@ -1,12 +1,9 @@
-/** Splits streamed text into lines, at LF, CRLF or CR. */
-
 export class LineSplitter {
   private readonly limit: number;
   private rest = '';
   private tooLong = false;
   private isSplit = false;
 
-  /** Lines longer than `limit` characters are discarded. */
   constructor(limit: number) {
     this.limit = limit;
   }
@@ -23,7 +20,6 @@ export class LineSplitter {
     return lines;
   }
 
-  /** Returns the final unterminated line, if any. */
   end(): (string | null)[] {
     return this.rest === '' && !this.tooLong ? [] : [this.complete('')];
   }

@@ -15,8 +15,8 @@ const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s
 /** Matches lines that look like Jepsen events, even if malformed. */
 const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
 /**
- * Tells the formats apart: Jepsen logs have timestamps; Porcupine's do not, and its models treat a failed cas more
- * strictly. A Jepsen store's `history.txt` has only the events.
+ * Matches a line in Porcupine's log format, which unlike Jepsen's has no timestamp. The format matters because
+ * Porcupine's models treat a failed cas more strictly.
  */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;

@@ -2,7 +2,6 @@
 import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
 import { withWholeSteps } from './answers.ts';
 
-/** The shape of value that an operation must carry. Error messages name it. */
 export type ValueShape =
   | 'anything'
   | 'pair'
@@ -51,7 +50,6 @@ export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, 
   merging: { read: READ, update: READ },
 };
 
-/** True for models that no checker applies to. */
 export const isUnchecked = (model: string): model is 'unchecked' | 'merging' =>
   model === 'unchecked' || model === 'merging';
 
@@ -104,13 +102,15 @@ const isStep = (step: unknown, known: readonly unknown[]): step is Step =>
   Array.isArray(step) && step.length === 3 && known.includes(step[0]);
 const isListOrNull = (value: unknown): boolean => value === null || Array.isArray(value);
 
-/** True if the value is a non-empty list of transaction steps. */
 export const isTransaction = (value: unknown): value is readonly Step[] =>
   Array.isArray(value) &&
   value.length > 0 &&
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
-/** Returns null if the event fits the model; otherwise the expected shape, itself null for an unknown operation. */
+/**
+ * Returns null if the event fits the model. Otherwise returns `expected`: the value shape required, or null if the
+ * model lacks this operation.
+ */
 export function misfit(
   model: RecordedModel,
   { type, f, value }: RecordedEvent,
@@ -145,7 +145,6 @@ function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   return steps.some(([f]) => f === 'r' || f === 'w') ? 'rw-register' : 'multi-register';
 }
 
-/** The model that best matches the history's operations. It may not support all of them. */
 export function inferModel(events: readonly RecordedEvent[], origin: HistoryFormat): RecordedModel {
   const used = new Set(events.map(({ f }) => f));
   if (used.has('update')) return 'update-register';

@@ -21,7 +21,6 @@ export function normalizedFields(value: unknown): PorcupineFields {
   return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
 }
 
-/** The source line being parsed, and the collector for its warnings. */
 export interface Place {
   readonly line: number;
   readonly warnings: Warnings;
@@ -48,7 +47,6 @@ export interface PorcupineRequest {
   readonly isNumbered: boolean;
 }
 
-/** Maps operation names, and the numbers used in Porcupine's key-value example, to model operations. */
 const NAMES = new Map(
   Object.entries({
     '0': 'get',
@@ -105,7 +103,7 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /** For an unrecognized status that might be a real reply: the status to use in that case. */
+  /** If the status is not recognized, and so counts as unknown: the status to use if it was in fact a reply. */
   readonly ifAnswered?: Status;
 }
 
@@ -129,7 +127,7 @@ interface Stated {
   readonly text: string;
   /** Null if the value is not recognized. */
   readonly status: Status | null;
-  /** True for a boolean field. An unrecognized boolean is ignored if another field gives a reason. */
+  /** True for a boolean status field. If its meaning is unclear, it is ignored when another field gives a reason. */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }
@@ -141,7 +139,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Ambiguous: on a write, `found` describes the old value; on a read, `ok` may mean found or answered.
+    // Treat two cases as unrecognized: `found` on a write, which describes the old value, and a false `ok` on a
+    // read, which may mean not found or not answered.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -193,7 +192,8 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // Recorders often omit an empty string, so a missing value is an error only beside other fields.
+  // Recorders often omit an empty string, so a missing `Value` is an error only if the output has unknown fields
+  // that might hold it.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

@@ -13,7 +13,6 @@ export interface Exchange {
   readonly line: number;
 }
 
-/** An operation translated into a checker model's terms. */
 export interface Translated {
   readonly f: string;
   readonly asked: unknown;
@@ -54,7 +53,8 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', asked: pair, answered: pair };
-    // A failed write asserts nothing about the state, unlike a failed cas.
+    // Stands for an operation that tells us nothing. It is a failed write, because a failed cas would assert
+    // something about the state.
     const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

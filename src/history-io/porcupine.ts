@@ -44,7 +44,6 @@ interface Operation {
   readonly callLine: number;
   answer: Answer;
   to: Time | null;
-  /** Source line of the reply. */
   line: number;
 }
 
@@ -134,7 +133,8 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation with no effect and no return time can safely end at its call time.
+      // An operation of unknown outcome never ends. One that had no effect but lacks a return time can safely end
+      // at its call time.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),

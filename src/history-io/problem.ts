@@ -59,7 +59,6 @@ export class RecordError extends Error {
   }
 }
 
-/** Formats untrusted input for an error message, truncated to 60 characters. */
 export function inputExcerpt(value: unknown): string {
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value));
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;

@@ -34,7 +34,6 @@ export class RecordReader {
   }
 
   private begin(): ReadRecord[] {
-    // Strip the byte order mark.
     const text = this.beginning.replace(/^\uFEFF/, '');
     const content = text.replace(REMARKS, '');
     const format = this.options.format ?? formatOf(content);
@@ -52,7 +51,6 @@ export class RecordReader {
 /** Leading Markdown code fences and comments, which format detection skips. */
 const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
 
-/** Removes Markdown code fence lines before passing the text on. */
 class Unfenced implements Notation {
   private readonly notation: Notation;
   private rest = '';

@@ -1,4 +1,3 @@
-/** Reader output: one record per history in a file, either parsed or broken. */
 import type { RecordedModel } from '../engine/index.ts';
 import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
 import type { HistoryFormat } from './models.ts';
@@ -21,7 +20,6 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
 );
 
 export interface ReadOptions {
-  /** Default name for histories without an id. */
   readonly name: string;
   /** Null means detect it from the start of the file. */
   readonly format: RecordFormat | null;
@@ -31,7 +29,6 @@ export interface ReadOptions {
   readonly init?: unknown;
 }
 
-/** A streaming parser for one format: takes text and returns the records completed so far. */
 export interface Notation {
   push(text: string): ReadRecord[];
   end(): ReadRecord[];
@@ -44,7 +41,6 @@ export function broken(error: unknown, id: string): ReadRecord & { readonly kind
   return { kind: 'broken', id, line: problem.line, problem };
 }
 
-/** Builds the record for a history whose events each have their own line. */
 export function buildRecord(
   builder: HistoryBuilder,
   { name, model, init }: ReadOptions,

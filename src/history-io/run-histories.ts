@@ -1,8 +1,8 @@
 /**
- * Exports a run's client history, one per service, in the `update-register` model. A write carries its version id.
- * An update's invoke carries the id it would create, and its ok `[seen, made]`. An `info` may take effect from any
- * state, at any later time, or never. A declined update becomes a read of what it saw. CRDTs and payments are not
- * registers and the live check skips them, so they get a separate `unchecked` history.
+ * Exports a run's client history, one per service, in the `update-register` model. Values are version ids: an
+ * update's invoke carries the id it would create, and its ok carries `[seen, made]`. A declined update becomes a
+ * read of what it saw. An `info` may take effect from any state, at any later time, or never.
+ * CRDTs and payments are not registers, so they go into a separate `unchecked` history.
  */
 import { INITIAL, isRegisterAt, readResultOf } from '../engine/index.ts';
 import type {
@@ -50,7 +50,8 @@ function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
   const write = (made: unknown): unknown => ['w', key, made];
   if (f === 'read') return [read(type === 'ok' ? value : null)];
   if (f === 'write') return [write(value)];
-  // An update or cas reads first, but only an ok or a cas records the value read.
+  // An update or cas becomes a read followed by a write. The value read is known only for a cas or a successful
+  // update.
   const [seen, made] = Array.isArray(value) ? (value as readonly unknown[]) : [null, value];
   return [read(seen), write(made)];
 }

@@ -1,11 +1,10 @@
 /**
- * A kernel observer that logs replica notes and every message, from send to end, with the message that caused it,
- * all in kernel order. Keeps only the time window that the caller asks for.
+ * A kernel observer that logs, in kernel order, protocol events and every message (its send, its end and the
+ * message that caused it). Keeps only the time window that the caller asks for.
  */
 import { followedBy, madeBy } from '../engine/index.ts';
 import type { Flight, Micros, NoteRecord, Observer, Simulation } from '../engine/index.ts';
 
-/** A logged message, in flight or ended. */
 export interface Passage {
   readonly flight: Flight;
   /** Sequence number of the send among all logged events. */
@@ -14,7 +13,10 @@ export interface Passage {
   readonly ended: number;
   /** Infinity while the message is in flight. */
   readonly endedAt: Micros;
-  /** When the message began waiting at its receiver (held pair or paused host); Infinity if never. */
+  /**
+   * When the message began waiting at its receiver, because of a `hold` fault or a paused host; Infinity if it
+   * never did.
+   */
   readonly waitsSince: Micros;
   /** Id of the message that caused this one. Null if there is none or it predates the log. */
   readonly after: number | null;
@@ -27,18 +29,21 @@ export interface LoggedNote extends NoteRecord {
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** True if the message reached its receiver. A down or overloaded replica still rejects client requests. */
+/**
+ * True if the message reached its receiver. That includes a down or overloaded replica, which still rejects client
+ * requests.
+ */
 export const reached = ({ flight: { fate, death } }: Passage): boolean =>
   fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
-/** Shared by all clones of a simulation. Only one may run at a time; `begin` selects it. */
+/** One log is shared by all clones of a simulation, so only one clone may run at a time. `begin` selects which. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
-  /** Maps the step that a message triggered to that message's id. */
+  /** Maps the id of the replica step that handled a message to that message's id. */
   private readonly steps = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
   private order = 0;
-  /** The message just delivered to a replica that has not stepped yet. */
+  /** The message just delivered to a replica, until that replica has processed it. */
   private taken: Mutable<Passage> | null = null;
   /** The log has every message that ended after this time. */
   since: Micros = 0;
@@ -115,12 +120,10 @@ export class RunLog implements Observer {
     return this.passagesById.get(id);
   }
 
-  /** Replica notes in kernel order. */
   get notes(): readonly LoggedNote[] {
     return this.loggedNotes;
   }
 
-  /** Discards the notes and ended messages from before `time`. */
   forget(time: Micros): void {
     if (time <= this.since) return;
     this.since = time;

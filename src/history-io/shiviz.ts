@@ -1,6 +1,6 @@
 /**
- * Exports messages and notes as a log for ShiViz, which draws space-time diagrams. Each event has a process, a
- * vector clock and a description. The file starts with the regex that parses it.
+ * Exports messages and protocol events as a log for ShiViz, which draws space-time diagrams. Each event has a
+ * process, a vector clock and a description. The file starts with the regex that parses it.
  */
 import type { Simulation } from '../engine/index.ts';
 import { reached } from './run-log.ts';
@@ -13,7 +13,7 @@ type Clock = ReadonlyMap<string, number>;
 
 interface LoggedEvent {
   readonly order: number;
-  /** A replica slot, or `-1 - client` for a client. */
+  /** The process: a replica's run-wide index, or `-1 - client` for a client. */
   readonly line: number;
   readonly text: string;
   /** Id of the message that the event sends (`sends`) or receives (`takes`). */

@@ -1,5 +1,3 @@
-/** Maps the status strings that history recorders use to outcomes. */
-
 /**
  * `absent`: the key did not exist. `mismatch`: wrong version. `unknown`: the operation may take effect at any
  * later time, or never.
@@ -33,7 +31,6 @@ export const isErrorText = (text: string): boolean => /^\s*(err|[45]\d\d(\s|$))/
 
 const MAELSTROM_NO_KEY = 20;
 
-/** Whether the `:error` of a Jepsen event says that the key did not exist. */
 export function saysAbsent(error: unknown): boolean {
   const first: unknown = Array.isArray(error) ? error[0] : error;
   return first === MAELSTROM_NO_KEY || (typeof first === 'string' && statusOf(first) === 'absent');

@@ -36,7 +36,6 @@ export const warning = (
 /** Maximum warnings per kind, since every line of a file could have a different error text. */
 const MOST = 10;
 
-/** Collects warnings, keeping only the first occurrence of each. */
 export class Warnings {
   readonly all: RecordWarning[] = [];
   private readonly subjects = new Map<RecordWarningKind, Set<string | number>>();

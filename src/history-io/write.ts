@@ -1,4 +1,3 @@
-/** Serializes histories in the formats that the readers accept. */
 import { isTransaction } from './models.ts';
 import type { Micros, RecordedEvent, RecordedHistory } from '../engine/index.ts';
 

@@ -4,7 +4,6 @@
  */
 const grouped = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 
-/** A count, e.g. 1,00,000. */
 export function count(value: number): string {
   return grouped.format(value);
 }
@@ -13,7 +12,6 @@ export function count(value: number): string {
 export const plural = (n: number, one: string, many = `${one}s`): string =>
   `${count(n)} ${n === 1 ? one : many}`;
 
-/** Whole rupees, e.g. ₹1,00,000. */
 export function rupees(value: number): string {
   return value < 0 ? `-₹${grouped.format(-value)}` : `₹${grouped.format(value)}`;
 }
@@ -24,7 +22,6 @@ const LONG = [
   [60_000, 'min'],
 ] as const;
 
-/** A distance in whole kilometres, e.g. "118 km". */
 export const kilometres = (km: number): string => `${count(km)}\u00a0km`;
 
 /** Formats microseconds: "40 ms" below a second, else "4.2 s"; whole minutes and hours as "3 h". */
@@ -41,7 +38,6 @@ export function shortTime(micros: number): string {
   return tenths < 100 ? `${tenths / 10}\u00a0ms` : duration(micros);
 }
 
-/** Formats a ticking age in whole seconds, e.g. "2 s". */
 export function wholeSeconds(micros: number): string {
   return `${Math.floor(micros / 1_000_000)}\u00a0s`;
 }
@@ -64,7 +60,6 @@ export function factor(value: number): string {
   return value < 1 ? `1/${Math.round(1 / value)}` : `${Math.round(value)}x`;
 }
 
-/** Joins items as "a, b and c", using the given word for "and". */
 export function list(items: readonly string[], and: string): string {
   if (items.length < 2) return items.join('');
   return `${items.slice(0, -1).join(', ')} ${and} ${items.at(-1)}`;

@@ -42,7 +42,6 @@ export function personName(words: Messages, client: string): string {
   if (customer) return words.operations.customer({ n: Number(customer[1]) });
   return nameOrId(words.people, client);
 }
-/** Returns one or two letters for a client's badge. */
 export const personInitial = (words: Messages, client: string): string =>
   Object.hasOwn(words.initials, client)
     ? nameOrId(words.initials, client)

@@ -2,7 +2,6 @@
 import { duration, kilometres, shortTime } from './format.ts';
 import type { ProblemMessages } from './problems/en.ts';
 
-/** A problem as reported by the share and scenario modules. */
 export interface ProblemLike {
   readonly kind: string;
   /** Dotted path of the field, or '' for the whole document. */
@@ -21,7 +20,6 @@ export const exactTime = (micros: number): string =>
 const asWritten: Amount = (value, isTime) =>
   isTime && value !== 0 ? `${value} (${exactTime(value)})` : String(value);
 
-/** Describes a problem in one sentence that names the field. */
 export function problemText(
   problems: ProblemMessages,
   problem: ProblemLike,
@@ -120,16 +118,13 @@ function expectedText(
   return limit[1] === '>=' ? messages.atLeast({ value }) : messages.atMost({ value });
 }
 
-/** A warning about a scenario file: its kind and parameters. */
 export interface WarningLike {
   readonly kind: string;
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
-/** Display name lookups for sites and links. */
 type NameOf = Readonly<Record<'place' | 'fibre', (id: string) => string>>;
 
-/** Describes a warning: a setting that is valid but probably unintended. */
 export function fileWarningText(
   { doubts, other }: ProblemMessages,
   { kind, parameters }: WarningLike,

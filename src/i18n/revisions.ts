@@ -1,11 +1,10 @@
-/** Describes the replay of a run made with another engine revision. Shared by the page and the CLI. */
 import type { RevisionMessages } from './revisions/en.ts';
 
 /**
- * Parameters of a replay notice:
- * - `newer`, `migrated`, `same` (identical up to the last event): 1 means yes
- * - `now`, `was`: time of the first violation in microseconds; absent if none
- * - `differences`: space-separated names of the engine's behaviour changes since then
+ * Parameters of the notice shown when a link was made by another engine revision:
+ * - `newer`, `migrated`, `same` (the replay is identical up to the last event): 1 means yes
+ * - `now`, `was`: time in microseconds of the first violation, here and for the sender; absent if none
+ * - `differences`: space-separated names of the engine's behaviour changes since that revision
  */
 export type Replay = Readonly<Record<string, string | number>>;
 
@@ -17,7 +16,7 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // Do not call a migrated run identical: it may diverge after the link's time.
+  // Do not call a migrated run identical: it may diverge after the moment that the link shares.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,

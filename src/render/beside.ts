@@ -1,4 +1,3 @@
-/** Positions a label next to an object on the map. */
 import { centreOf } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { ViewportSize } from './layout.ts';
@@ -7,7 +6,6 @@ import type { ViewportSize } from './layout.ts';
 const GAP = 4;
 const MARGIN = 4;
 
-/** Clamps a label's coordinate to the viewport, or centres the label if it is too large. */
 const within = (corner: number, long: number, room: number): number =>
   long + 2 * MARGIN > room
     ? (room - long) / 2

@@ -68,7 +68,6 @@ export const pointOnCable = (
   return { x: at.x, y: at.y, angle: Math.atan2(b.y - a.y, b.x - a.x) };
 };
 
-/** Returns the per mille position of the point `fraction` into the segment that starts at vertex `index`. */
 export const perMilleAt = (curve: CableCurve, index: number, fraction: number): number => {
   const start = curve.lengths[index] ?? 0;
   const end = curve.lengths[index + 1] ?? start;
@@ -93,7 +92,6 @@ export const nearestPlace = (
   return best;
 };
 
-/** Returns the cable's points between two per mille positions, including both ends. */
 export const portion = (curve: CableCurve, from: number, to: number): Point[] => {
   const first = (from / 1000) * curve.length;
   const last = (to / 1000) * curve.length;

@@ -1,14 +1,13 @@
-/** Separates client pins that overlap on a small map, by moving the later one. */
 import { contains, distance, lerpPoint, overlaps, squareAround } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
 type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unit' | 'nodes' | 'overlays'>;
 
-/** Half a pin's width, in drawing units. */
+/** Half the width of a pin (a client's marker on the map), in drawing units. */
 const RADIUS = 0.8;
 const DIRECTIONS = 12;
-/** Candidate offsets from a pin's default position, in drawing units, nearest first. */
+/** Candidate offsets of a client's pin from its default position, in drawing units, nearest first. */
 const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
   Array.from({ length: DIRECTIONS }, (_, i) => ({
     x: far * Math.cos((2 * Math.PI * i) / DIRECTIONS),

@@ -1,6 +1,6 @@
 /**
- * Places the signs (value labels) on the map. A sign moves to another side of its node if it would cover a node, a
- * sign or a client, or lie under an overlay.
+ * Moves a sign (a replica's value label on the map) to another side of its node if it would cover something or lie
+ * under an overlay.
  */
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { contains, grown, holds, overlaps, squareAround } from './geometry.ts';
@@ -9,13 +9,11 @@ import type { MapLayout, SignBox } from './layout.ts';
 
 type Placed = Omit<SignBox, 'flag'>;
 
-/** A sign to be placed: its default position, and a function that lays it out at any position. */
 export interface UnplacedSign {
   readonly usual: SignSpot;
   readonly at: (spot: SignSpot) => Placed;
 }
 
-/** The parts of the map that signs must not cover, and the cables that they should avoid. */
 export type Surroundings = Pick<
   MapLayout,
   'width' | 'height' | 'unit' | 'gap' | 'nodes' | 'cables' | 'people' | 'overlays'
@@ -42,10 +40,16 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
 
 /** Placement penalties, relative to a cost of 1 per step away from the default position. */
 const COSTS = { hidden: 1000, crossed: 20 } as const;
-/** Maximum number of passes. Moving one sign can obstruct a sign placed earlier. */
+/**
+ * Maximum number of placement passes. Several are needed because moving one label can obstruct a label placed
+ * earlier.
+ */
 const ROUNDS = 4;
 
-/** Candidate positions around a node, nearest first. Offsets and the sign's `width` are in drawing units. */
+/**
+ * Candidate positions for a value label around its node, nearest first. Offsets and the label's `width` are in
+ * drawing units.
+ */
 const spotsAround = (width: number): readonly SignSpot[] =>
   [0, 1.6, 3.2, 4.8].flatMap((out) => [
     ...[0, -1.2, 1.2].flatMap((dy): SignSpot[] => [

@@ -1,4 +1,4 @@
-/** Land outlines as closed rings in pixels, smoothed and clipped to the viewport. */
+/** Land outlines are closed rings, in pixels. */
 import { distance, signedArea } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
@@ -40,7 +40,6 @@ const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
     return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...kept];
   });
 
-/** Returns the part of a ring inside a rectangle. */
 export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
   const sides: ((p: Point) => number)[] = [
     (p) => p.x - to.x,
@@ -51,7 +50,6 @@ export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
   return sides.reduce<Point[]>((points, side) => clipBy(points, side), [...ring]);
 };
 
-/** Drops each point that is closer than `gap` to the last point retained. */
 export const thinned = (ring: readonly Point[], gap: number): Point[] => {
   const kept: Point[] = [];
   for (const p of ring) {

@@ -1,21 +1,20 @@
-/** Lays out background clients on the map: one mark each, at the free spot nearest to their node. */
 import { nearestPlace } from './cable-curve.ts';
 import { contains, distance, grown, holds, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** What became of a client's last request; `none` before its first answer. `overdrawn`: its key is below zero. */
+/** Outcome of a client's last request. `none`: no reply yet. `overdrawn`: its balance is negative. */
 export type ClientOutcome = 'none' | 'answered' | 'refused' | 'unknown' | 'overdrawn';
 
 export interface CrowdSpots {
   readonly radius: number;
-  /** Mark positions by node, one for each of the node's clients. */
+  /** Positions of the small symbols that stand for background clients on the map, by node. */
   readonly spots: ReadonlyMap<string, readonly Point[]>;
 }
 
-/** All marks are drawn smaller if any node has more clients than this. */
+/** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
-/** Distance between neighbouring marks, in radii. */
+/** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;
 const RINGS = 22;
 
@@ -25,7 +24,10 @@ const LATTICE: readonly Point[] = Array.from({ length: (2 * RINGS + 1) ** 2 }, (
   return { x: column + (row % 2 === 0 ? 0 : 0.5), y: (row * Math.sqrt(3)) / 2 };
 }).toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
 
-/** Places the client marks. `counts` is clients per node; `taken` holds labels to avoid, besides the signs. */
+/**
+ * Places a symbol for each background client near its node. `counts` is clients per node; `taken` holds areas to
+ * avoid, besides the replicas' value labels.
+ */
 export function crowdSpots(
   layout: MapLayout,
   counts: ReadonlyMap<string, number>,
@@ -53,7 +55,7 @@ export function crowdSpots(
         contains(viewport, squareAround(at, radius)) &&
         !solid.some((rect) => holds(rect, at)) &&
         rings.every((ring) => distance(ring, at) > 0.6 * unit + radius) &&
-        // Keep each mark clearly nearest to its own node, or it would seem to belong to another.
+        // Keep each client's symbol clearly nearest to its own node, or it would seem to belong to another.
         homes.every(
           (other) => other === home || distance(other, at) > distance(home, at) + 2 * radius,
         ) &&
@@ -67,7 +69,10 @@ export function crowdSpots(
   return { radius, spots };
 }
 
-/** Returns the SVG path of a client mark: a cross if refused, a triangle if unknown, otherwise a disc. */
+/**
+ * Returns the SVG path of a background client's symbol: a cross if its last request was refused, a triangle if the
+ * outcome is unknown, otherwise a disc.
+ */
 export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
   const [x, y, r, arm] = [short(at.x), short(at.y), short(radius), short(1.6 * radius)];

@@ -13,8 +13,8 @@ const opacityAt = (age: number): number =>
   age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
 
 /**
- * Records a frame's dropped messages and returns the crosses to paint at wall time `now` (ms), the newest per
- * cable. A cross outlives its frame until it fades, and does not reappear after fading.
+ * Records a frame's dropped messages and returns the crosses to paint for them at wall time `now` (ms), the newest
+ * per cable. A cross stays in later frames until it fades, and does not reappear after that.
  */
 export const crossesAt = (
   dropped: DroppedMessageMarks,

@@ -1,18 +1,19 @@
-/** Geometry of the marks for link faults: waves, chevrons, labels, and the cables under a storm. */
 import { nearestPlace, pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, overlaps, pathOf } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** A storm's radius in drawing units, capped at STORM_SHARE of the viewport's shorter side. */
+/**
+ * Radius of the draggable storm that makes links lossy, in drawing units. Capped at STORM_SHARE of the viewport's
+ * shorter side.
+ */
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
 export const stormRadius = ({ unit, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unit, STORM_SHARE * Math.min(width, height));
 
-/** Returns the links that pass within `radius` of a storm's centre, in layout order. */
 export const fibresUnder = (layout: MapLayout, middle: Point, radius: number): string[] =>
   layout.cables
     .filter((cable) => nearestPlace(cable, middle).distance <= radius)
@@ -30,7 +31,6 @@ export const wavePath = (curve: CableCurve, unit: number): string => {
   return pathOf(points);
 };
 
-/** Returns a straight curve between two nodes that have no direct cable. */
 export const straightCurve = (from: Point, to: Point): CableCurve => {
   const length = Math.max(1, distance(from, to));
   return { fibre: '', a: '', b: '', points: [from, to], lengths: [0, length], length };
@@ -54,7 +54,10 @@ export const chevron = (
   return pathOf([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
 };
 
-/** Returns the mark at the receiving end: a cross for blocked messages, two bars for held ones. */
+/**
+ * Returns the path of the symbol at a faulty link's receiving end: a cross if messages are blocked, two bars if
+ * they are held.
+ */
 export const stopMark = (
   route: CableCurve,
   where: number,
@@ -73,7 +76,7 @@ export const stopMark = (
 
 /** Candidate label positions on a cable, in per mille. The first free one wins, else the first. */
 const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
-/** Label positions for a one-way cable, whose middle is taken by chevrons. */
+/** Label positions for a cable with a one-way fault, whose middle is taken by the chevrons that show the direction. */
 const ASIDE = [320, 680, 250, 750] as const;
 
 export const plateOn = (

@@ -1,17 +1,16 @@
-/**
- * Chooses the map's scale and position so that the network and its signs are as large as the viewport and overlays
- * allow.
- */
 import { overlaps } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
-/** An object whose size in pixels is independent of the map's scale: a node, a sign or a pin. */
+/**
+ * An object whose size in pixels is independent of the map's scale: a node, a replica's value label or a client's
+ * pin.
+ */
 export interface Marker {
   /** The marker's anchor on the projected plane. */
   readonly at: Point;
   /** The marker's bounds in pixels, relative to its anchor. */
   readonly rect: Rect;
-  /** True for a sign, which can move to another side of its node if it does not fit. */
+  /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
   /** True for part of a cable, which may pass under an overlay. */
   readonly passes?: boolean;
@@ -23,7 +22,10 @@ export interface MapFit {
   readonly shift: Point;
 }
 
-/** The smallest fraction to which the network shrinks so that signs can keep their default positions. */
+/**
+ * The smallest fraction to which the network shrinks so that the replicas' value labels can keep their default
+ * positions.
+ */
 const LEAST_FOR_SIGNS = 0.55;
 /** Further scale factors tried, in order, to keep markers clear of overlays. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
@@ -65,7 +67,10 @@ function largestScale(markers: readonly Marker[], area: Rect): number {
   return fits;
 }
 
-/** Returns the largest fit in `area` with no marker under an overlay, or else the fit that covers the fewest. */
+/**
+ * Returns the largest scale and shift that fit the markers in `area` with none under an overlay, or else the one
+ * that hides the fewest.
+ */
 export function fitMarkers(
   markers: readonly Marker[],
   area: Rect,

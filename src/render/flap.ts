@@ -1,4 +1,7 @@
-/** A piece of a sign's split-flap display: one digit in its own cell, or a unit word in smaller letters. */
+/**
+ * A piece of the split-flap display that shows a replica's value: one digit in its own cell, or a unit word in
+ * smaller letters.
+ */
 import { textWidth } from './text-width.ts';
 
 export interface Piece {

@@ -70,7 +70,6 @@ export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number 
   return fromA / (fromA - fromB);
 };
 
-/** Returns the point of segment ab nearest to p, as its fraction along ab and its distance. */
 export const nearestOnSegment = (
   p: Point,
   a: Point,
@@ -84,7 +83,6 @@ export const nearestOnSegment = (
   return { fraction, distance: Math.hypot(p.x - a.x - dx * fraction, p.y - a.y - dy * fraction) };
 };
 
-/** Point-in-polygon test by the even-odd rule. */
 export const insidePolygon = (p: Point, ring: readonly Point[]): boolean => {
   let inside = false;
   for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {
@@ -110,7 +108,6 @@ export const signedArea = (ring: readonly Point[]): number => {
 
 const short = (n: number): string => (Math.round(n * 10) / 10).toString();
 
-/** Returns SVG path data through the points. */
 export const pathOf = (points: readonly Point[], closed = false): string =>
   points.map((p, i) => `${i === 0 ? 'M' : 'L'}${short(p.x)} ${short(p.y)}`).join('') +
   (closed ? 'Z' : '');

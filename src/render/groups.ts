@@ -1,4 +1,3 @@
-/** Computes the sides of a partition from the set of cut links. */
 import type { StrokePreview } from './map-model.ts';
 
 export type PreviewGroup = StrokePreview['groups'][number];

@@ -1,7 +1,4 @@
-/**
- * Lays out the map for a viewport size: projection, nodes, cables, signs (value labels) and clients. Pure, so it
- * gives the same result at build time and in the browser.
- */
+/** Map layout is pure, so that the prerendered page and the browser get the same result. */
 import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import { bowedCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
@@ -34,13 +31,13 @@ export interface SignText {
   readonly name: string;
   readonly shortName: string;
   readonly value: string;
-  /** Number of replicas that share the sign, each with a status lamp. Defaults to 1. */
+  /** Number of replicas that share this value label, each with a status light. Defaults to 1. */
   readonly lamps?: number;
-  /** True if the sign has an extra line for the age of its value. */
+  /** True if the value label has an extra line for the age of its value. */
   readonly aged?: boolean;
-  /** What that line says, where the sign must be as wide. */
+  /** Text of the value label's extra line, if the label must be wide enough to fit it. */
   readonly note?: string;
-  /** The longest text that the leader tag may show. If undefined, the tag is only a flag. */
+  /** The longest text that the leader badge beside this label may show. If undefined, the badge is only a flag icon. */
   readonly tag?: string;
 }
 
@@ -54,9 +51,8 @@ export interface SignBox {
   readonly valueSize: number;
   /** Width of one character cell of the split-flap display. */
   readonly cell: number;
-  /** The line from the node to the sign. */
   readonly stem: readonly [Point, Point];
-  /** Bounds of the leader tag; a square if only the flag fits. */
+  /** Bounds of the badge that marks the leader; a square if only its flag icon fits. */
   readonly flag: Rect;
 }
 
@@ -69,7 +65,7 @@ export interface Outline {
 export interface LandShape extends Outline {
   readonly id: string;
   readonly kind: LandRing['kind'];
-  /** Hosts whose partition side may tint this land. */
+  /** The hosts that belong to this landmass. During a partition it is shaded in the patterns of their sides. */
   readonly hosts: readonly string[];
 }
 
@@ -81,7 +77,7 @@ export interface PersonSpot {
 
 export interface MapLayout extends ViewportSize {
   readonly kind: LayoutKind;
-  /** The drawing unit in pixels: the root font size on wide screens, a little less on a phone. */
+  /** The drawing unit in pixels: the root font size on wide screens, a little less on phone screens. */
   readonly unit: number;
   /** True in presenter view, where labels use larger text. */
   readonly room: boolean;
@@ -96,7 +92,6 @@ export interface MapLayout extends ViewportSize {
   readonly racks: readonly string[];
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
-  /** Faint border lines drawn on the land. */
   readonly borders: readonly (readonly Point[])[];
   /** Position of the sea's label, or null if no coast is known. */
   readonly seaName: Point | null;
@@ -111,7 +106,10 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/** The smallest unit at which amounts are legible from a distance when several maps share a projector. */
+/**
+ * The smallest drawing unit, in pixels, at which amounts are legible from a distance when several maps share a
+ * projector.
+ */
 const PART_UNIT = 17;
 
 /** True in presenter view; `part` if the map shares that view with other maps. */
@@ -123,20 +121,18 @@ export const plateType = (
   usual: number,
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
-/** The map's viewport on a 1280x720 page, where a unit is 16 px. */
+/** The map's viewport on a 1280x720 page, where a drawing unit is 16 px. */
 const REFERENCE = { width: 704, height: 660, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
 const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
 
-/** Returns the default layout kind for a viewport size. */
 export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind =>
   width < PHONE_UNDER.width * letter || height < PHONE_UNDER.height * letter ? 'phone' : 'wide';
 
-/** Scale factor for signs in presenter view. */
 const PRESENTER_SCALE = 1.18;
 
-/** Returns the viewport's size relative to the smallest one that fits the phone layout's signs. */
+/** Returns the viewport's size relative to the smallest one in which the phone layout's value labels fit. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
@@ -147,12 +143,15 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
   return Math.min(22, Math.max(12, REFERENCE.unit * scale));
 };
 
-/** Margins between the outermost markers and the viewport's edges, in drawing units. */
+/** Margins between the outermost nodes or labels and the viewport's edges, in drawing units. */
 const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x: 3, y: 3 } };
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 
-/** Returns a projection that fits the network (nodes, cables, clients and signs), not the land. */
+/**
+ * Returns a projection that fits the network (nodes, cables, clients and value labels) into the viewport, rather
+ * than the land.
+ */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
@@ -200,12 +199,10 @@ const fitProjection = (
   };
 };
 
-/** Font size of the leader tag. */
 export const tagType = (layout: Pick<MapLayout, 'room' | 'unit'>): number => plateType(layout, 0.8);
 export const tagHeight = (layout: Pick<MapLayout, 'room' | 'unit'>): number =>
   1.4 * tagType(layout);
 
-/** Width of the leader tag: a square for the flag, plus the text. */
 export const tagWidth = (layout: Pick<MapLayout, 'room' | 'unit'>, text = ''): number =>
   tagHeight(layout) + (text === '' ? 0 : textWidth(`${text} `, tagType(layout)));
 
@@ -254,10 +251,9 @@ const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Poin
   return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
 };
 
-/** Below this height-to-width ratio, a phone layout uses the atlas's `low` sign positions, if any. */
+/** Below this height-to-width ratio, the phone layout uses the map's `low` label positions, if it has any. */
 const LOW = 0.8;
 
-/** Lays out the network and its signs for one drawing unit size. */
 function arrange(
   atlas: MapAtlas,
   size: ViewportSize,
@@ -270,8 +266,8 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // If the map gets only a small part of the projector, larger labels would be truncated or land on the wrong
-  // side.
+  // In presenter view, do not enlarge the labels of a single small map: they would be truncated or end up on the
+  // wrong side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -281,7 +277,8 @@ function arrange(
       ? [{ sign: signSize(text, kind, unit, presenter), usual }]
       : [];
   });
-  // In presenter view signs are as large relative to the map as on a phone, so use the phone's cable curves.
+  // In presenter view the value labels are as large relative to the map as on a phone screen, so use the phone
+  // layout's cable curves.
   const bent = presenter ? 'phone' : kind;
   const project = fitProjection(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
@@ -322,7 +319,10 @@ function arrange(
 /** Scale factors tried in turn while signs still cover something. On a projector, and the last, only while one cannot be read. */
 const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
-/** Lays out the map. Deterministic; text widths are generous estimates. */
+/**
+ * Lays out the map. The result is deterministic, because text widths are generous estimates rather than
+ * measurements.
+ */
 export const layOut = (
   drawn: MapAtlas,
   size: ViewportSize,

@@ -1,5 +1,3 @@
-/** The map's view model. Geometry is computed from it here, and ui/map renders the result. */
-
 /** A replica's status light. `refusing`: up, but with no quorum at all; `read-only`: no write quorum. */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
@@ -11,21 +9,21 @@ export interface SignModel {
   readonly value: string;
   readonly lamp: ReplicaLampState;
   readonly leader: boolean;
-  /** `leads` is the leader tag's text; `tagRoom` is the longest text to reserve space for. */
+  /** `leads` is the text of the leader badge; `tagRoom` is the longest such text, for which space is reserved. */
   readonly leads?: string;
   readonly tagRoom?: string;
-  /** The replicas of one site that share this sign, each with a status lamp. Undefined for a single replica. */
+  /** The replicas of one site that share this value label, each with a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
   /**
-   * Set if `value` is a word (the replicas differ, or hold nothing): the amount to size the sign for, like other
-   * signs.
+   * Set if `value` is a word because the replicas differ or hold nothing. The label is then sized for this amount
+   * instead, to match the other labels.
    */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /** What the value is, or whose; in the place of `age`. */
+  /** A caption saying what or whose the value is, shown instead of `age`. */
   readonly note?: string;
-  /** It shows another service than the one that is looked at. */
+  /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
   /** Set, to the words for it, if the service that is looked at cannot reach this host. */
   readonly cutOff?: string;
@@ -34,7 +32,7 @@ export interface SignModel {
   readonly stale: boolean;
   /** One full sentence for assistive technology. */
   readonly label: string;
-  /** True if the focused sign's replica cannot reach this replica. */
+  /** True if the replica whose value label is hovered or focused cannot reach this replica. */
   readonly dimmed: boolean;
 }
 
@@ -73,12 +71,14 @@ export interface ChipModel {
   readonly short: string;
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
   readonly statement: Statement | null;
-  /** The longest possible statement. Space is reserved for it so that the chip does not move later. */
+  /**
+   * The longest possible `statement`. Space is reserved for it, so that the side's label does not move when the
+   * text changes.
+   */
   readonly room: Statement;
   readonly hosts: readonly string[];
 }
 
-/** An in-flight message to paint, with its position along its route. */
 export interface DotModel {
   readonly id: number;
   readonly shape: 'request' | 'copy' | 'vote' | 'answer';
@@ -99,7 +99,7 @@ export interface MapModel {
   readonly cables: readonly CableModel[];
   readonly people: readonly PersonModel[];
   readonly chips: readonly ChipModel[];
-  /** The "2 of 5" counter beside a host. */
+  /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
   readonly counter: {
     readonly host: string;
     readonly have: number;
@@ -108,7 +108,6 @@ export interface MapModel {
   } | null;
 }
 
-/** Data for the bubble that previews a cut while the user draws it. */
 export interface StrokePreview {
   readonly fibres: readonly string[];
   readonly where: readonly number[];

@@ -1,7 +1,6 @@
-/** Chooses which messages show their names: a few at a time, each long enough to be read. */
 import type { DotModel } from './map-model.ts';
 
-/** Minimum wall time (ms) for which a name is shown, even after its message arrives. */
+/** Minimum wall time (ms) for which a message's name stays on the map, even after the message arrives. */
 const LEAST_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 

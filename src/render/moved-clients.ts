@@ -1,9 +1,11 @@
-/** Positions moved clients beside their new host, clear of other objects. */
 import { distance, distanceToRect, holds } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-/** Distance from the node to the pin's centre (FAR) and the pin's clearance (CLEAR), in drawing units. */
+/**
+ * Distance from a node to the centre of a moved client's pin (FAR), and the free space wanted around that pin
+ * (CLEAR), in drawing units.
+ */
 const FAR = 2.1;
 const CLEAR = 1.1;
 const DIRECTIONS = 16;
@@ -42,7 +44,8 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Preserve the clients' order, which keys and tether lines depend on.
+  // Keep the clients in their original order, which React keys and the lines from the pins to the clients' phone
+  // cards depend on.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

@@ -1,9 +1,8 @@
-/** Paints the stroke that the user is drawing across the map. */
 import { distance, lerpPoint } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { PaintContext, Palette } from './paint.ts';
 
-/** Deterministic pseudo-random value in 0..1 for the n-th tooth of the torn edge. */
+/** Deterministic pseudo-random value in 0..1 for the n-th notch in the ragged edge of the user's cut line. */
 const tooth = (n: number): number => {
   const mixed = Math.imul(n ^ 0x9e3779b9, 0x85ebca6b);
   return ((mixed ^ (mixed >>> 13)) & 0xffff) / 0xffff;
@@ -11,7 +10,10 @@ const tooth = (n: number): number => {
 
 const TOOTH_EVERY = 9;
 
-/** Paints the stroke as torn paper: thin at its start, with a ring under the pointer. */
+/**
+ * Paints the line that the user drags to cut links, like a tear in paper: thin at its start, with a ring under the
+ * pointer.
+ */
 export const paintTrail = (
   ctx: PaintContext,
   line: readonly Point[],

@@ -1,7 +1,4 @@
-/**
- * Paints messages on a 2D context, without DOM access so that it could run in a worker. Shape shows the kind, size
- * the importance, and a cross a dropped message.
- */
+/** No DOM access, so that painting could run in a worker. A message's shape shows its kind, its size its importance. */
 import { pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
@@ -22,7 +19,6 @@ export interface Palette {
   readonly font: string;
 }
 
-/** A dropped message and the opacity of its cross, 0..1. */
 export interface DroppedMessageCross {
   readonly dot: DotModel;
   readonly opacity: number;
@@ -68,7 +64,10 @@ export interface Routes {
   readonly legs: ReadonlyMap<string, readonly Point[]>;
 }
 
-/** Builds the routes. A client's access path runs from its pin via the pin's foot to the nearest node. */
+/**
+ * Builds the paths along which messages are drawn. A client's access path runs from its pin, via the point that
+ * the pin marks, to the nearest node.
+ */
 export const routesOf = (layout: MapLayout): Routes => ({
   cables: new Map(layout.cables.map((cable) => [cable.fibre, cable])),
   legs: new Map(
@@ -90,7 +89,6 @@ const placeOnLeg = (leg: readonly Point[], where: number): Place => {
   return { ...at, angle: Math.atan2(to.y - from.y, to.x - from.x) };
 };
 
-/** Returns a message's position and heading, or null if its route is unknown. */
 export const messagePosition = (routes: Routes, dot: DotModel): Place | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   const leg = 'client' in dot.at ? routes.legs.get(dot.at.client) : undefined;
@@ -285,7 +283,7 @@ const paintLabel = (
   ctx.fillText(label, x + width / 2, middle + size * 0.04);
 };
 
-/** For reduced motion: draws a hop as a static arrow along its cable. */
+/** For reduced motion: draws a message in transit as a static arrow along its cable. */
 const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Palette): void => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   if (!cable) return;
@@ -311,7 +309,10 @@ const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Pal
   ctx.restore();
 };
 
-/** Paints one frame without clearing the canvas: more important messages on top, and crosses above all. */
+/**
+ * Paints one frame's messages without clearing the canvas: more important ones on top, and the crosses of dropped
+ * messages above all.
+ */
 export const paintMessages = (
   ctx: PaintContext,
   layout: MapLayout,
@@ -341,7 +342,8 @@ export const paintMessages = (
     const at = messagePosition(routes, death.dot);
     if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
   }
-  // A small map in presenter view has no room for moving labels; the clients' rows show that text instead.
+  // A small map in presenter view has no room for labels on moving messages; the list of clients beside it shows
+  // that text instead.
   if (layout.room && layout.kind === 'phone') return;
   for (const dot of frame.named ?? []) {
     const at = messagePosition(routes, dot);

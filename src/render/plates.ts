@@ -1,6 +1,6 @@
 /**
- * Sizes and positions the labels over the map: a chip per partition side, the quorum counter and the cut preview
- * bubble.
+ * Places the labels over the map: a "chip" that names each partition side, the quorum counter, and the bubble that
+ * previews a cut.
  */
 import type { Point, Rect } from './geometry.ts';
 import {
@@ -22,11 +22,11 @@ import { textWidth } from './text-width.ts';
 export interface PlacedChip {
   readonly chip: ChipModel;
   readonly rect: Rect;
-  /** Null if the statement does not fit; the caption shows it instead. */
+  /** The text that says what this partition side can do. Null if it does not fit; the page's caption then shows it. */
   readonly statement: string | null;
-  /** Where on the chip the replica count is written. */
+  /** Where on the side's label its replica count is written. */
   readonly copies: ChipForm['copies'];
-  /** True if the chip did not fit near its own side, and so may seem to describe another. */
+  /** True if the label did not fit near its own partition side, and so may seem to describe another. */
   readonly astray: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Plates {
   readonly counter: Rect | null;
 }
 
-/** Font sizes, scaled by the drawing unit, with minimums that keep text legible on a phone. */
+/** Font sizes, scaled by the drawing unit, with minimums that keep text legible on a phone screen. */
 const titleSize = (layout: MapLayout): number => plateType(layout, 0.95, 13);
 const lineSize = (layout: MapLayout): number => plateType(layout, 0.82);
 export const counterType = (layout: MapLayout): number => plateType(layout, 0.9, 0);
@@ -57,15 +57,15 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * A chip's layout: where the replica count goes (below or beside the name, or after the statement), and which form
- * of the statement is shown.
+ * Layout of a partition side's label: where the replica count goes (below or beside the name, or at the end), and
+ * whether it says in full, briefly or not at all what the side can do.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
   readonly states: keyof Statement | null;
 }
 
-/** Chip layouts, best first. A side's statement matters more than its replica count. */
+/** Layouts of a partition side's label, best first. Saying what the side can do matters more than its replica count. */
 const FORMS: readonly ChipForm[] = [
   { copies: 'below', states: 'full' },
   { copies: 'beside', states: 'full' },
@@ -75,7 +75,10 @@ const FORMS: readonly ChipForm[] = [
   { copies: 'beside', states: null },
 ];
 
-/** Returns the layouts to try. A chip that never has a statement needs no line for one. */
+/**
+ * Returns the layouts to try for a partition side's label. One that never says what its side can do needs no line
+ * for that.
+ */
 const formsOf = ({ room }: ChipModel): readonly ChipForm[] =>
   room.full === ''
     ? FORMS.map(({ copies }) => ({ copies: copies ?? 'beside', states: null }))
@@ -113,7 +116,7 @@ const counterSize = (
   height: Math.ceil(Math.max(1.8 * layout.unit, 1.5 * counterType(layout))),
 });
 
-/** Cost of placing a chip on land, in pixels of distance, so that chips prefer the sea. */
+/** Penalty, in pixels of distance, for placing a partition side's label on land, so that the labels prefer the sea. */
 const ON_LAND = 400;
 
 export const middleOf = (points: readonly Point[]): Point => ({
@@ -128,7 +131,10 @@ interface FoundForm {
   readonly rect: Rect;
 }
 
-/** Splits the positions of nodes and signs into the chip's own side and the other sides. */
+/**
+ * Splits the positions of nodes and value labels into those on this label's partition side and those on other
+ * sides.
+ */
 const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'own' | 'foreign'> => {
   const boards = layout.signs.map(({ host, rect }) => [host, centreOf(rect)] as const);
   const points = [...Object.entries(layout.nodes), ...boards];
@@ -137,17 +143,25 @@ const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'ow
   return { own: side(true), foreign: side(false) };
 };
 
-/** Returns the centroid of the nodes on a chip's side. */
 const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
   middleOf(hosts.flatMap((host) => layout.nodes[host] ?? []));
 
-/** On a phone, the maximum distance in drawing units from a chip to its side; beyond it a smaller layout is tried. */
+/**
+ * On a phone screen, the maximum distance in drawing units from a partition side to its label. Beyond it, a
+ * smaller label is tried.
+ */
 const CHIP_REACH = 4;
 
-/** How far a chip is pushed away from the other sides, as a fraction of the distance between the sides. */
+/**
+ * How far a partition side's label is pushed away from the other sides, as a fraction of the distance between the
+ * sides.
+ */
 const LEAN = 0.2;
 
-/** Places a chip near its side, trying smaller layouts in turn, and finally anywhere that has room. */
+/**
+ * Places a partition side's label near that side, trying smaller layouts in turn, and finally anywhere that has
+ * room.
+ */
 const placeChip = (
   layout: MapLayout,
   chip: ChipModel,
@@ -171,15 +185,16 @@ const placeChip = (
     [found] = look(form, beside);
     if (found) break;
   }
-  // If the name does not fit near the side, show only the count; the fill pattern identifies the side.
+  // If the side's name does not fit nearby, show only its replica count; the label's fill pattern still identifies
+  // the side.
   const unnamed = (found || chip.short === '' ? [] : [chip.copies, chip.short]).flatMap((name) =>
     placeChip(layout, { ...chip, name, short: '' }, FORMS.slice(-1), find),
   );
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // As a last resort, place the named chip anywhere, preferring proximity over content, even on land. Distances
-  // are rounded so that near ties go to the fuller layout.
+  // As a last resort, place the label with its name anywhere, even on land, preferring a nearer spot to a fuller
+  // layout. Distances are rounded so that near ties go to the fuller one.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -189,21 +204,27 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The position allows for the longest statement, but the height fits only the current content.
+  // The label's position allows for its longest possible text, but its height fits only the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
   return [{ chip, rect: { ...rect, height }, statement, copies: now.copies, astray }];
 };
 
-/** True if two chips are in the opposite order, horizontally or vertically, to their sides. */
+/**
+ * True if the labels of two partition sides are in the opposite order, horizontally or vertically, to the sides
+ * themselves.
+ */
 const crossed = (layout: MapLayout, a: PlacedChip, b: PlacedChip): boolean => {
   const [from, to] = [placeOf(layout, a.chip), placeOf(layout, b.chip)];
   const [x, y] = [to.x - from.x, to.y - from.y];
   return Math.abs(y) > Math.abs(x) ? y * (b.rect.y - a.rect.y) < 0 : x * (b.rect.x - a.rect.x) < 0;
 };
 
-/** If any chip needs the brief statement, all use it, since different wording would suggest different meaning. */
+/**
+ * If any partition side's label needs the brief wording, all use it, since different wording would suggest a
+ * different meaning.
+ */
 const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
   chips.some(({ chip, statement }) => statement && statement !== chip.statement?.full)
     ? chips.map((placed) => ({
@@ -212,13 +233,17 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
       }))
     : chips;
 
-/** Maximum distance from the counter to its host, in drawing units. Further away it would seem to belong to another. */
+/**
+ * Maximum distance from the quorum counter to its host, in drawing units. Further away it would seem to belong to
+ * another host.
+ */
 const COUNTER_REACH = 6;
 
 /**
- * Places a chip in the sea beside each side of the partition, and the quorum counter beside its host. Chips go
- * first, sized for their longest text so that they stay still. They yield only if the counter has no room near its
- * host; if that would cost a statement, the counter is dropped. `reserved` holds areas that the page uses.
+ * Places a label in the sea beside each partition side, and the quorum counter beside its host. Side labels go
+ * first, sized for their longest text so that they do not move later. They make way only if the counter has no
+ * room near its host; if that would cost them text, the counter is dropped. `reserved` holds areas that the page
+ * uses.
  */
 export const placePlates = (
   layout: MapLayout,
@@ -261,7 +286,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Tries both chip orders, because the first chip may take the only spot that suits the second. */
+  /** Tries placing the side labels in both orders, because the first may take the only spot that suits the second. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -277,7 +302,8 @@ export const placePlates = (
     if (isClear(first) && (layout.kind !== 'phone' || model.chips.length < 2)) return first;
     const best = better(first, place(counterFirst, model.chips.toReversed()));
     if (isClear(best)) return best;
-    // Prefer a short chip on its own side to a long one elsewhere; the status lamps also show who refuses.
+    // Prefer a short label on its own side to a long one elsewhere, since the replicas' status lights also show
+    // which side refuses requests.
     return [model.chips, model.chips.toReversed()]
       .map((order) => place(counterFirst, order, true))
       .reduce(better, best);
@@ -285,7 +311,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // The chips' statements and correct placement take priority over the counter.
+  // The side labels' text and correct placement take priority over the quorum counter.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||
@@ -293,12 +319,12 @@ export const placePlates = (
   return isNear(other.counter) && !costs ? other : { chips: usual.chips, counter: null };
 };
 
-/** Space between a finger and the bubble above it. */
+/** Pixels between the pointer and the cut preview bubble above it. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
 /**
- * Top left corner of the count bubble: above the finger, else moved aside so that it covers no cut,
- * no sign, no place and nobody; where something must be covered, what matters least.
+ * Top left corner of the bubble that previews a cut. It goes above the pointer, or else where it hides the least
+ * important things among cuts, value labels, nodes and clients.
  */
 export const bubbleCorner = (
   layout: MapLayout,

@@ -1,4 +1,3 @@
-/** Map projections from longitude and latitude to the plane. */
 import type { LonLat } from '../atlas/mumbai.ts';
 import type { Point } from './geometry.ts';
 

@@ -1,15 +1,13 @@
 /**
- * Lays out a proof's operations as clients over time. Each start or end time gets one column, so overlaps are
- * visible whatever the durations. The two contradictory orders are drawn as arrows in the right and left gutters,
- * forming a cycle.
+ * Lays out a violation's proof with one row per client and time running to the right. Each start or end time gets
+ * one column, so overlaps are visible whatever the durations. The two contradictory orders are drawn as arrows in
+ * the right and left gutters, forming a cycle.
  */
 import { textWidth } from './text-width.ts';
 
 export interface ProofBar {
-  /** Index of the client's row. */
   readonly row: number;
   readonly text: string;
-  /** An annotation shown after `text`. */
   readonly note: string;
   /** Start and end time, in any unit. `end` is Infinity if the outcome is unknown. */
   readonly call: number;
@@ -35,11 +33,10 @@ export interface ProofShape {
 export interface PlacedBar {
   readonly x1: number;
   readonly x2: number;
-  /** The y of the bar's centre. */
   readonly y: number;
   readonly lines: readonly string[];
   readonly textX: number;
-  /** Baseline of each text line. The note follows the last line. */
+  /** Baseline of each line of the operation's text. The annotation (`note`) follows the last line. */
   readonly textY: readonly number[];
 }
 
@@ -66,7 +63,7 @@ export interface ProofLayout {
   readonly arrows: readonly PlacedArrow[];
   readonly since: { readonly x: number; readonly textX: number; readonly textY: number } | null;
   readonly band: { readonly x1: number; readonly x2: number; readonly textX: number } | null;
-  /** The y where the rows begin, below the labels of `band` and `since`. */
+  /** The y at which the rows begin, below the labels of the highlighted interval (`band`) and instant (`since`). */
   readonly top: number;
 }
 
@@ -163,7 +160,7 @@ function columnsOf(
   };
 }
 
-/** Assigns overlapping arrows of one order to parallel tracks, with the shortest nearest the rows. */
+/** Assigns the overlapping arrows in one gutter to parallel tracks, with the shortest arrow nearest the rows. */
 function tracksOf(
   { arrows }: ProofShape,
   half: ProofArrow['half'],
@@ -184,7 +181,6 @@ function tracksOf(
   return tracks;
 }
 
-/** Routes an arrow out of one bar, along the gutter and into the other bar, with rounded corners. */
 function placedArrow(
   { from, to, half }: ProofArrow,
   bars: readonly PlacedBar[],

@@ -1,4 +1,3 @@
-/** Computes the size of a sign (a replica's value label) and its position beside a node. */
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { ageLine, letterIn } from './age-line.ts';
 import { flapCellCount } from './flap.ts';
@@ -15,7 +14,10 @@ interface Measures {
   readonly least: number;
 }
 
-/** Sign dimensions in drawing units. In presenter view (`room`), names are as large as values. */
+/**
+ * Dimensions of a replica's value label, in drawing units. In presenter view (`room`), names are as large as
+ * values.
+ */
 const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   room: { name: 1.42, value: 1.42, band: 1.85, flap: 1.85, nameAir: 1.75, least: 6.4 },
   wide: { name: 0.84, value: 1.4, band: 1.5, flap: 2.1, nameAir: 1.75, least: 6.4 },
@@ -24,7 +26,7 @@ const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 
-/** Spacing between a sign's status lamps, in drawing units. */
+/** Spacing between the status lights on a value label shared by several replicas, in drawing units. */
 export const LAMP_STEP = 1.05;
 
 export interface SignSize {
@@ -74,7 +76,8 @@ const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): 
   if (side === 'west') return [node, { x: rect.x + rect.width, y: node.y }];
   if (side === 'east') return [node, { x: rect.x, y: node.y }];
   const y = side === 'north' ? rect.y + rect.height : rect.y;
-  // The stem is vertical if the sign is directly above or below; otherwise it goes to the nearer corner.
+  // The line from the node to its label is vertical if the label is directly above or below; otherwise it goes to
+  // the nearer corner.
   const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
   return [node, { x, y }];
 };
@@ -88,7 +91,7 @@ export const placeSign = (
   m: Measures,
 ): Omit<SignBox, 'flag'> => {
   const corner = signRect(node, spot, sign, unit);
-  // Clamp to the viewport: in a narrow one, not all signs fit beside the network.
+  // Clamp to the viewport: in a narrow one, not all value labels fit beside the network.
   const most = viewport.width - 0.35 * unit - sign.width;
   const x = Math.max(0.35 * unit, Math.min(most, corner.x));
   const rect = { x, y: corner.y, width: sign.width, height: sign.height };

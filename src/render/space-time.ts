@@ -14,7 +14,6 @@ export interface TimeScale {
   readonly left: number;
   readonly right: number;
   readonly x: (time: number) => number;
-  /** Maps an x position to a time. */
   readonly time: (x: number) => number;
   readonly ticks: readonly { readonly x: number; readonly time: number }[];
   /** Interval between ticks, in microseconds. */
@@ -23,7 +22,6 @@ export interface TimeScale {
   readonly folds: readonly { readonly x1: number; readonly x2: number; readonly lasts: number }[];
 }
 
-/** Candidate tick intervals in microseconds: 1, 2 or 5 times a power of ten. */
 const STEPS = [1, 2, 5].flatMap((step) => [1e3, 1e4, 1e5, 1e6, 1e7].map((unit) => step * unit));
 const ASCENDING = STEPS.toSorted((a, b) => a - b);
 
@@ -116,13 +114,12 @@ const FOOT = 1.8;
 export interface DiagramRows {
   readonly rows: readonly DiagramRow[];
   readonly height: number;
-  /** The y of the time axis. */
   readonly axis: number;
 }
 
 /**
  * Lays out the rows. Client rows leave room for labels. Replica rows spread as far as `height` allows, to keep
- * message angles readable. `strips` is the number of fault strips on top.
+ * message angles readable. `strips` is the number of bars at the top that show faults.
  */
 export function layoutDiagramRows(
   kinds: readonly DiagramRow['kind'][],
@@ -147,7 +144,6 @@ export function layoutDiagramRows(
   return { rows, height: axis + FOOT * letter, axis };
 }
 
-/** A message's line between two rows, drawn as far as the message got. */
 export interface Slant {
   readonly x1: number;
   readonly y1: number;
@@ -221,13 +217,11 @@ export function slantPath({ x1, y1, x2, y2, end }: Slant): { line: string; head:
 
 const r = (value: number): number => Math.round(value * 10) / 10;
 
-/** Returns the x at which a message's line crosses `y`, or null if it does not. */
 export function crossingOf({ x1, y1, x2, y2 }: Slant, y: number): number | null {
   if (y < Math.min(y1, y2) || y > Math.max(y1, y2) || y1 === y2) return null;
   return x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
 }
 
-/** Distance from a point to a message's line. */
 export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): number {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const along = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);

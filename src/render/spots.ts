@@ -1,4 +1,3 @@
-/** Finds free space on the map for labels: partition chips in the sea, the quorum counter beside its sign. */
 import {
   holds,
   overlaps,
@@ -15,7 +14,6 @@ import type { MapLayout, ViewportSize } from './layout.ts';
 
 /** Grid spacing of candidate positions, in drawing units. */
 const STEP = 0.5;
-/** Returns what a label must not overlap: signs, leader flags, clients and nodes. */
 export const obstaclesOf = (layout: MapLayout, leaders: readonly string[]): Rect[] => [
   ...layout.signs.map(({ rect }) => rect),
   ...layout.signs.filter(({ host }) => leaders.includes(host)).map(({ flag }) => flag),
@@ -23,7 +21,6 @@ export const obstaclesOf = (layout: MapLayout, leaders: readonly string[]): Rect
   ...Object.values(layout.nodes).map((node) => squareAround(node, 0.6 * layout.unit)),
 ];
 
-/** True if a label at `rect` would be too close to a cable. */
 export const onCable = (layout: MapLayout, rect: Rect): boolean => {
   const wide = grown(rect, 0.4 * layout.unit);
   return layout.cables.some(({ points }) => points.some((p) => holds(wide, p)));
@@ -40,7 +37,6 @@ const landShare = (rows: LandRows, rect: Rect): number => {
 const reach = (points: readonly Point[], rect: Rect): number =>
   points.reduce((least, p) => Math.min(least, distanceToRect(p, rect)), Infinity);
 
-/** Returns the layout's land as scanlines, fine enough for placing labels. */
 export const landOf = (layout: MapLayout): LandRows =>
   landRows(
     layout.lands.map(({ ring }) => ring),
@@ -50,7 +46,6 @@ export const landOf = (layout: MapLayout): LandRows =>
 
 export interface SpotRequest {
   readonly size: ViewportSize;
-  /** The preferred position. */
   readonly near: Point;
   /** `own`: the nodes that the label describes. `foreign`: nodes that it must not appear to describe. */
   readonly own: readonly Point[];
@@ -60,7 +55,7 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Cost of lying on land, in pixels of distance. */
   readonly onLand: number;
-  /** Cost per pixel eastwards, in pixels of distance, because the open sea is to the west. */
+  /** Penalty per pixel eastwards, in pixels of distance. It draws labels towards the open sea, which is to the west. */
   readonly westward: number;
 }
 
@@ -75,7 +70,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // Allow one grid step of tolerance, so that a label can sit midway between two signs.
+  // Allow one grid step of tolerance, so that a label can sit midway between two replicas' value labels.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {

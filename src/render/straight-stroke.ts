@@ -1,4 +1,7 @@
-/** A straight stroke that makes a named partition, used by the drawing hint and the cut button. */
+/**
+ * Finds a straight line across the map that makes a named partition, for the hint that shows how to cut and for
+ * the cut button.
+ */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';

@@ -13,7 +13,7 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/** Pixel distances within which a line's end snaps to a cable (SNAP) or closes a loop (CLOSING). */
+/** Pixel distances within which the end of a drawn line snaps to a cable (SNAP) or closes a loop (CLOSING). */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in per mille, so that both severed ends are visible. */

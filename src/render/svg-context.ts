@@ -26,7 +26,6 @@ export class SvgContext implements PaintContext {
   font = '400 10px sans-serif';
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
-  /** The SVG markup of everything painted so far. */
   markup = '';
   private path = '';
   private transform = '';
@@ -65,7 +64,6 @@ export class SvgContext implements PaintContext {
     this.path += `M${short(x)} ${short(y)}`;
   }
 
-  /** On an empty path, acts as moveTo. */
   lineTo(x: number, y: number): void {
     this.path += `${this.path === '' ? 'M' : 'L'}${short(x)} ${short(y)}`;
   }

@@ -1,20 +1,23 @@
-/** Places tags: small labels attached to a sign on the map, such as the leader's name or a queue length. */
+/** Places tags: small badges attached to a replica's value label on the map, such as "leader" or a queue length. */
 import { clashesOf } from './clear-signs.ts';
 import type { Surroundings } from './clear-signs.ts';
 import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
-/** So many of a tag's places touch its sign. */
+/** Number of candidate positions in which the badge touches the replica's value label. */
 const TOUCHING = 12;
 
-/** Returns the best position for a tag beside `sign`. `isFree` is true if it covers nothing but cables. */
+/**
+ * Returns the best position for a badge beside `sign`, a replica's value label. `isFree` is true if it covers
+ * nothing but cables.
+ */
 export function tagSpot(
   sign: Rect,
   { width, height }: ViewportSize,
   around: Surroundings,
   taken: readonly Rect[],
-  /** How far sideways it may stand off, past a node, if no place at the sign is free. */
+  /** How far sideways the badge may move, past a node, if no position touching the value label is free. */
   reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];
@@ -46,7 +49,10 @@ export function tagSpot(
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }
 
-/** Reserves a leader tag position for every sign, falling back to the bare flag if the named tag does not fit. */
+/**
+ * Reserves a position for the leader badge beside every replica's value label. If the badge with text does not
+ * fit, uses just the flag icon.
+ */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],
   around: Surroundings,

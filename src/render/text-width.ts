@@ -27,7 +27,7 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/** Ratio of the page font's widths to the table's, at least 1. Global, since a page has one font. */
+/** Ratio of the page font's widths to those in `LATIN_BOLD`, at least 1. Global, since a page has one font. */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {

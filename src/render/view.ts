@@ -19,7 +19,6 @@ const ALMOST_WHOLE = 1.004;
 
 export const isWholeMap = (view: MapViewTransform): boolean => view.k === 1;
 
-/** Clamps a view so that it never shows anything beyond the map's frame. */
 const limited = ({ k, x, y }: MapViewTransform): MapViewTransform => {
   if (!(k > ALMOST_WHOLE)) return WHOLE;
   const within = (offset: number): number => Math.min(0, Math.max(1 - k, offset));

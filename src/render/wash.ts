@@ -14,7 +14,7 @@ export interface WashGroup {
   readonly pattern: 1 | 2 | 3;
 }
 
-/** One side's part of one landmass. Must be drawn clipped to that landmass. */
+/** The area of one landmass that belongs to one partition side. Must be drawn clipped to that landmass. */
 interface WashArea {
   readonly land: string;
   readonly pattern: 1 | 2 | 3;
@@ -32,7 +32,10 @@ export interface Washes {
 }
 
 const SAMPLE_EVERY = 50;
-/** Extra samples this far (per mille) on each side of a cut make the border pass through it. */
+/**
+ * Sample points are added this far (per mille) on either side of a cut, so that the border between the shaded
+ * sides passes through the cut.
+ */
 const BESIDE_CUT = 15;
 
 interface Sample extends Point {
@@ -60,8 +63,8 @@ const gridOf = (layout: MapLayout): Grid => {
 const along = (grid: Grid, index: number): number => (index - 1) * grid.cell;
 
 /**
- * Samples points along the cables, each with its side's index. Of a cable that leaves this landmass, only points
- * on the land count.
+ * Samples points along the cables, each with the index of its partition side. If a cable leaves this landmass,
+ * only its points on the land count.
  */
 const samplesOf = (
   layout: MapLayout,
@@ -86,8 +89,9 @@ const samplesOf = (
 };
 
 /**
- * Computes one side's influence at each grid point. The steep falloff lets the nearest cable dominate but keeps
- * borders smooth; the eighth root undoes the power for contour interpolation.
+ * Computes how strongly one partition side's cables claim each grid point. A steep falloff with distance lets the
+ * nearest cable dominate but keeps borders smooth; the eighth root then undoes that power, for contour
+ * interpolation.
  */
 const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   const xs = Float64Array.from(samples, ({ x }) => x);

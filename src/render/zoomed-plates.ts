@@ -1,7 +1,3 @@
-/**
- * Positions chips and the counter on a zoomed map. They follow their nodes while the view moves; when it stops,
- * any that is off screen or covers something is placed again.
- */
 import { centreOf, contains, distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
@@ -9,7 +5,10 @@ import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
 import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
 
-/** A lower cost for lying on land: a zoomed view may show little sea, and proximity matters more. */
+/**
+ * The penalty for placing a label on land. Lower than on the whole map, because a zoomed map may show little sea
+ * and proximity matters more.
+ */
 const ON_LAND = 120;
 
 /** Returns the node and cable points of these hosts, in the same order for every layout of a map. */
@@ -29,7 +28,6 @@ const carried = (rect: Rect, hosts: readonly string[], from: MapLayout, to: MapL
   return was && is ? { ...rect, x: rect.x + (is.x - was.x), y: rect.y + (is.y - was.y) } : rect;
 };
 
-/** Moves chips and the counter from one layout to another, each following its hosts. */
 export const carriedPlates = (
   { chips, counter }: Plates,
   host: string | undefined,
@@ -45,7 +43,7 @@ export const carriedPlates = (
 
 const viewportOf = ({ width, height }: MapLayout): Rect => ({ x: 0, y: 0, width, height });
 
-/** Returns a side's visible nodes or, if there are none, the visible points of its cables. */
+/** Returns a partition side's visible nodes or, if there are none, the visible points of its cables. */
 const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
   const seen = (p: Point): boolean => holds(viewportOf(layout), p);
   const places = hosts.flatMap((host) => layout.nodes[host] ?? []).filter(seen);
@@ -100,8 +98,8 @@ const settler = (
 };
 
 /**
- * Repositions labels once the view stops moving, and drops the chips of off-screen sides. `reserved` holds areas
- * covered by other elements.
+ * Repositions labels once zooming or panning stops, and drops the labels of partition sides that are off screen.
+ * `reserved` holds areas covered by other elements.
  */
 export const settledPlates = (
   layout: MapLayout,

@@ -1,6 +1,6 @@
 /**
- * Zooms a map layout: geometry scales, while signs, clients and strokes keep their size and stay attached. Always
- * derived from the unzoomed layout, never from another view.
+ * Zooms a map layout: geometry scales, while value labels, clients and line widths keep their size and stay
+ * attached. Always derived from the unzoomed layout, never from another zoom level.
  */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
@@ -13,7 +13,6 @@ import { isWholeMap } from './view.ts';
 import type { MapViewTransform } from './view.ts';
 import type { Washes } from './wash.ts';
 
-/** Maps a point of the unzoomed map to viewport pixels. */
 export const seenAt = (
   view: MapViewTransform,
   { width, height }: ViewportSize,
@@ -44,7 +43,7 @@ const closerSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
   };
 };
 
-/** Applies a view to the unzoomed layout. Returns `whole` itself if the view is not zoomed. */
+/** Applies a zoom and pan to the unzoomed layout. Returns `whole` itself if there is no zoom. */
 export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayout => {
   if (isWholeMap(view)) return whole;
   const seen = (p: Point): Point => seenAt(view, whole, p);
@@ -71,10 +70,10 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   };
 };
 
-/** Rounds of smoothing that hide the grid on which the tinted areas were traced. */
+/** Rounds of smoothing that hide the grid on which the partition sides' shaded areas were traced. */
 const ROUNDS = 2;
 
-/** Applies a view to the partition's tinted areas. `closer` is the zoomed layout. */
+/** Applies a zoom and pan to the partition sides' shaded areas. `closer` is the zoomed layout. */
 export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: MapLayout): Washes => {
   if (isWholeMap(view)) return washes;
   const seen = (p: Point): Point => seenAt(view, closer, p);

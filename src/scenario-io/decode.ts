@@ -1,5 +1,3 @@
-/** Decodes file bytes to text, detecting UTF-8, UTF-16 and Windows-1252. */
-
 /** Never throws: binary input decodes to text that the parsers reject. */
 export function decoded(bytes: Uint8Array): string {
   const wide = wideEncoding(bytes);

@@ -37,7 +37,8 @@ export function readJson(written: string): Parsed<ParsedJson> {
     return refused({ kind: 'not-json', path: '', parameters });
   }
   const lineOf = (path: string): number => lineAt(offsetOf(root, path));
-  // jsonc-parser's objects have no prototype and would be described as null in error messages.
+  // Clone to get ordinary objects: jsonc-parser's have no prototype, and error messages would describe them as
+  // null.
   const value = structuredClone(getNodeValue(root)) as unknown;
   return { ok: true, value: { value, lineOf, twice: [...new Set(duplicateFields(root))] } };
 }
@@ -85,7 +86,7 @@ function offsetOf(root: Node, path: string): number {
     const names = (node.children ?? []).map(({ type, children }, index) =>
       String(type === 'property' ? children?.[0]?.value : index),
     );
-    // The key of a system's sentence has dots of its own.
+    // Keys in a case study's `text` contain dots, so try the rest of the path as one key.
     const rest = steps.slice(at).join('.');
     const step = names.includes(rest) ? rest : first;
     // The path uses canonical field names, which the text may spell differently.

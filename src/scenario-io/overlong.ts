@@ -29,7 +29,6 @@ function firstIn(value: unknown, path: readonly string[]): readonly string[] | n
   return null;
 }
 
-/** Returns the line on which the list starts, without parsing past it. */
 function lineOfList(text: string, path: string): number | null {
   let line: number | null = null;
   try {
@@ -41,7 +40,7 @@ function lineOfList(text: string, path: string): number | null {
       },
     });
   } catch {
-    // Throwing is the only way to stop a visit.
+    // Expected: throwing is the only way to stop the parser's `visit` early.
   }
   return line;
 }

@@ -1,6 +1,6 @@
 /**
- * A scenario or a system as a file, or a whole run with its settings and hands: the one way in for the page and the
- * command line. Every problem has its `line`.
+ * The single file parser for the page and the CLI: reads a scenario, a case study or a saved run. Every problem
+ * has a `line`.
  */
 import {
   ENGINE_REVISION,
@@ -54,14 +54,12 @@ export type ReadRunFile =
 /** Maximum file size in bytes. UTF-16 takes two bytes per character, plus a BOM. */
 export const BYTES_MAX = 2 * LIMITS.text + 2;
 
-/** The problem reported for a file with too many characters or bytes. */
 export const TOO_LONG: Problem = {
   kind: 'too-large',
   path: '',
   parameters: { limit: LIMITS.text, of: 'characters' },
 };
 
-/** Rejects oversized text and lists before the full parse. */
 export function readRunFile(text: string): ReadRunFile {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const overlong = overlongList(text);
@@ -100,7 +98,7 @@ function readSystem(json: ParsedJson): ReadRunFile {
   return { ok: true, file: { run: firstRun(scenarioCarrying(system)), playhead: null, json } };
 }
 
-/** What is wrong with the system that its scenario carries, at `path`. */
+/** Validates the case study embedded in the run's scenario, reporting problems under `path`. */
 function carriedProblems(run: Run, path: string): readonly Problem[] {
   const scenario = withoutVariant(run.scenario);
   if (typeof scenario === 'string' || scenario.system === undefined) return [];
@@ -173,7 +171,6 @@ function playheadOf(value: unknown): Micros | null {
 const isGroup = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** True for a saved run, which wraps a scenario with a seed and interventions. */
 const isRun = ({ value }: ParsedJson): boolean =>
   typeof value === 'object' && value !== null && 'scenario' in value;
 

@@ -1,13 +1,10 @@
-/** Maps a JSON parser error to the likely typing mistake behind it. */
 import { createScanner, printParseErrorCode } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
 
 export interface JsonSyntaxError {
   /** Message key in `flaws` of i18n/problems. */
   readonly why: string;
-  /** A short excerpt of the offending text. */
   readonly found: string;
-  /** Character offset of the error. */
   readonly offset: number;
 }
 
@@ -39,7 +36,6 @@ const BY_CODE: Readonly<Record<string, string>> = {
   EndOfFileExpected: 'more',
 };
 
-/** Returns null if the text has no syntax error. */
 export function firstSyntaxError(
   text: string,
   errors: readonly ParseError[],

@@ -1,4 +1,3 @@
-/** A system as the text of a file. run-file.ts reads it. */
 import { LIMITS } from '../engine/index.ts';
 import { writtenSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';

@@ -30,7 +30,6 @@ export interface ScenarioWarning {
     | 'unused-text'
     /** A system's sentence has the placeholder `name`, which is not filled in there. */
     | 'unknown-name';
-  /** Dotted path of the field. */
   readonly path: string;
   /** Message parameters. `perhaps` is the suggested value in microseconds. */
   readonly parameters: Readonly<Record<string, string | number>>;
@@ -39,7 +38,7 @@ export interface ScenarioWarning {
 export const duplicateFieldWarnings = ({ twice }: ParsedJson): readonly ScenarioWarning[] =>
   twice.map((path) => ({ kind: 'twice', path, parameters: { name: path.split('.').at(-1)! } }));
 
-/** Takes the scenario as written, before its crowd is expanded into clients. */
+/** Expects the scenario as written, before its background clients are generated. */
 export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[] {
   const minLatency = minLatencies(scenario);
   return [
@@ -57,7 +56,10 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
-/** Warns of faster-than-light links. Blames swapped coordinates instead if swapping one site's fixes some. */
+/**
+ * Warns of faster-than-light links. If swapping one site's latitude and longitude would fix some of them, warns of
+ * that instead.
+ */
 function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
   if (warnings.length === 0) return [];
@@ -75,7 +77,6 @@ function tooFar(scenario: Scenario): ScenarioWarning[] {
   return [{ kind: 'exchanged', path: `sites.${best.index}.lat`, parameters }, ...best.left];
 }
 
-/** Warns of the first faster-than-light latency field of each link and path override. */
 function tooFast(scenario: Scenario): ScenarioWarning[] {
   const { sites, fibres, paths = [], remoteExtra = 0 } = scenario;
   const siteOf = new Map(sites.map((site) => [site.id, site]));
@@ -133,7 +134,6 @@ function leastFields(latency: LatencySpec, path: string): readonly (readonly [st
   }
 }
 
-/** Warns of client and crowd deadlines shorter than the fastest possible round trip. */
 function noTime({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): ScenarioWarning[] {
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
   const warn = (
@@ -154,7 +154,6 @@ function noTime({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): Sc
   ];
 }
 
-/** Warns of services in which every candidate times out before a majority can reply. */
 function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[] {
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
   return scenarioModelCard(scenario).services.flatMap((service): ScenarioWarning[] => {
@@ -196,7 +195,10 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
   return [{ kind: 'too-soon', path: `timeline.${index}.at`, parameters }];
 }
 
-/** Warns of a heal before the first request, but only if its time read as milliseconds fits the run. */
+/**
+ * Warns of a heal before the first request, but only if it looks like a unit error: its time, read as
+ * milliseconds, fits the run.
+ */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [
     ...timeline.flatMap(({ kind, at }) => (kind === 'invoke' ? [at] : [])),
@@ -258,7 +260,6 @@ const EARTH_KM = 6371;
 /** Propagation delay of light in fibre with a refractive index of 1.468. */
 const MICROS_PER_KM = 4.897;
 
-/** Swaps latitude and longitude, if the result is a valid position. */
 const exchanged = (site: Site): Site =>
   Math.abs(site.lon) <= 90 ? { ...site, lon: site.lat, lat: site.lon } : site;
 

@@ -1,7 +1,6 @@
 /**
- * Text that both ends of a version 1 link know before they start. Frozen: one changed character
- * makes every released link unreadable. The most common pieces stand at the end, where deflate
- * reaches them with the shortest distances.
+ * Preset deflate dictionary of version 1 links. Frozen: changing one character breaks every released link. The
+ * most common strings come last, where deflate's back-references are shortest.
  */
 export const DICTIONARY_1 =
   '"LOCAL_QUORUM""EACH_QUORUM""LOCAL_ONE""QUORUM""THREE""TWO""ALL""ONE""readRepair":"blocking"' +

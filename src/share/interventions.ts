@@ -212,7 +212,7 @@ class Reader {
     return value ?? 0;
   }
 
-  /** Reads `count` numbers. Checks the bounds first, so a huge count in a corrupt link costs nothing. */
+  /** Checks the bounds first, so that a huge count in a corrupt link costs nothing. */
   many(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {
@@ -223,7 +223,6 @@ class Reader {
     return this.numbers.slice(this.at - count, this.at);
   }
 
-  /** Reads a string: its length, then its UTF-16 units. */
   text(): string {
     return this.many(this.next())
       .map((unit) => String.fromCharCode(unit))
@@ -240,7 +239,6 @@ class Reader {
     return this.idsAt(this.next(), list);
   }
 
-  /** Reads `count` indexes and returns the ids at those positions in `list`. */
   idsAt(count: number, list: readonly { readonly id: string }[]): string[] {
     const positions = this.many(count);
     if (positions.some((position) => list[position] === undefined)) this.broken = true;

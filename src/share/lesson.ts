@@ -6,7 +6,7 @@ export interface LessonPlace {
   /** The id of a built-in lesson, or a custom lesson's JSON. */
   readonly of: string | object;
   readonly step: number;
-  /** Length in minutes of the talk that includes the lesson; 0 if none. */
+  /** If the lesson is part of a planned presentation, that presentation's length in minutes; otherwise 0. */
   readonly talk: number;
 }
 

@@ -29,7 +29,6 @@ export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 export const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
-/** The decoded contents of a share link. */
 export interface LinkContent {
   readonly run: Run;
   readonly playhead: Micros;
@@ -47,14 +46,13 @@ export interface LinkContent {
   /** True to start playing on open; false to stay paused at the playhead. */
   readonly playing: boolean;
   readonly lock: Lock;
-  /** The service and key in focus. Null means the run's default. */
+  /** The service and key to display. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
   readonly lesson: LessonPlace | null;
   /** Set if one of the link's runs was migrated from an earlier engine revision. Never encoded. */
   readonly migrated?: true;
 }
 
-/** Defaults for the fields that a link omits. */
 export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
   prefixHash: null,
   firstContradiction: null,
@@ -77,7 +75,6 @@ export const LINK_LENGTH_MAX = 16_000;
 const INFLATED_MAX = 256_000;
 const TUPLE_LENGTH_MAX = 64;
 
-/** Positions in the tuple. */
 const AT = {
   scenario: 0,
   mode: 1,

@@ -11,7 +11,6 @@ import { packRun, readRun } from './runs.ts';
 import type { PackedRun } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
-/** A saved branch of the run. */
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;
@@ -31,14 +30,12 @@ interface DecodedBaseRun extends BaseRun {
   readonly onMigrated: () => void;
 }
 
-/** Maximum number of compared runs in a link. */
 export const COMPARED_MAX = 2;
 export const BRANCHES_MAX = 16;
 
 const trimmed = (fields: readonly unknown[]): readonly unknown[] =>
   fields.slice(0, fields.findLastIndex((field) => field !== 0) + 1);
 
-/** Number of leading interventions that two runs share. */
 function commonPrefixLength(a: Run, b: Run): number {
   const differs = a.interventions.findIndex(
     (intervention, i) => !isSameRunPart(intervention, b.interventions[i]),

@@ -13,7 +13,6 @@ export interface LinkFailure {
   readonly problem: LinkProblem;
 }
 
-/** A valid value, or the first problem found. */
 export type LinkResult<T> = { readonly ok: true; readonly value: T } | LinkFailure;
 
 export function linkFailure(
@@ -24,12 +23,10 @@ export function linkFailure(
   return { ok: false, problem: { kind, field, parameters } };
 }
 
-/** Converts an engine validation problem to a link failure. */
 export function refusedRun({ kind, path, parameters }: Problem): LinkFailure {
   return linkFailure(kind, path, parameters);
 }
 
-/** Prefixes the problem's field path with `part`. */
 export function prefixField(part: string, { problem }: LinkFailure): LinkFailure {
   const field = problem.field === '' ? part : `${part}.${problem.field}`;
   return { ok: false, problem: { ...problem, field } };

@@ -1,4 +1,3 @@
-/** Converts a run to and from share link fields, using indexes and codes instead of names. */
 import {
   MODES,
   BUILT_IN,
@@ -52,7 +51,7 @@ function scenarioOf(run: Run): LinkResult<Scenario> {
   return unknown ? refusedRun(unknown.problem) : { ok: true, value };
 }
 
-/** Every (service, key) pair of the run that the UI can focus on, in scenario order. */
+/** Every (service, key) pair of the run that the UI can display, in scenario order. */
 export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>[] {
   const scenario = scenarioOf(run);
   const services = scenario.ok ? Object.entries(scenario.value.services) : [];
@@ -77,7 +76,10 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   return { ok: true, value };
 }
 
-/** Encodes a built-in scenario as its index. Index 0 is safe: this field is never a trailing zero. */
+/**
+ * Encodes a built-in scenario as its index. Index 0 is safe even though trailing zeros are omitted, because this
+ * field is never last.
+ */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;
   return BUILT_IN.findIndex(({ name }) => name === scenario);
@@ -110,7 +112,6 @@ export function readRun(
 const areIntegers = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.every((number) => Number.isSafeInteger(number));
 
-/** Validates the complete run, including interventions, against the schema and the scenario. */
 function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   const run = parseRunOf(scenario, rest);
   if (!run.ok) return refusedRun(run.problem);

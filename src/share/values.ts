@@ -1,11 +1,8 @@
-/** Validators for untrusted numbers and strings in a share link. */
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 
-/** Maximum length of a title or a branch name. */
 export const TEXT_MAX = 80;
 
-/** Accepts an integer from 0 to `limit`. */
 export function readNumber(
   field: string,
   value: unknown,

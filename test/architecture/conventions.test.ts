@@ -1,4 +1,3 @@
-/** Repository conventions that the linter does not cover. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,3 @@
-/** Lint and compiler keep clocks, randomness and inexact arithmetic out of the engine. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

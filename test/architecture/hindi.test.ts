@@ -116,7 +116,6 @@ const RULES: readonly WordingRule[] = [
   hi('[०-९]+', 'Latin digits', '५ कॉपी'),
 ];
 
-/** Strings that are exempt from the rules, each with a reason. */
 const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
 ];

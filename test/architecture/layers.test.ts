@@ -5,11 +5,10 @@ import { expect, test } from 'vitest';
 import { LAYERS } from './layers.ts';
 
 const root = fileURLToPath(new URL('../../src/', import.meta.url));
-/** Static, type-only, dynamic and glob imports, and re-exports. */
 const IMPORT =
   /(?:^(?:import|export)\b[^;'(=]*?\bfrom|^import|\bimport\(|\.glob(?:<[^(]*>)?\()\s*['`]([^'`\s]+)['`]/gm;
 
-/** The start of `path` that the entry covers. */
+/** Returns the prefix of `path` that matches `entry`, or undefined if there is none. */
 const covered = (entry: string, path: string): string | undefined =>
   new RegExp(`^${entry.replaceAll('.', '\\.').replaceAll('*', '[^/]+')}`).exec(path)?.[0];
 

@@ -11,7 +11,7 @@ const ENGINE = ['engine/index.ts', 'engine/internal.ts'];
 const RUNS = ['history', 'measure', 'scenario'];
 const SCENARIO_DATA = ['scenario/common.ts', 'scenario/types.ts'];
 
-/** Each of these folders may import those before it. */
+/** Builds rules under which each folder may import the folders listed before it. */
 const ordered = (layer: string, folders: string[], others: string[]) =>
   Object.fromEntries(
     folders.map((folder, at) => [
@@ -114,7 +114,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'cli/': [...CLI, '@valibot/to-json-schema'],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
-  // Benchmarks time single parts of the kernel and the worker, and the checker against the tests' naive one.
+  // Benchmarks may import internals: they time parts of the kernel and the worker, and compare the checker with
+  // the naive one in the tests.
   'cli/bench/': [
     ...CLI,
     'cli/*.ts',

@@ -23,7 +23,10 @@ const breaches = (file: string, text: string): string[] =>
             : [],
         );
 
-/** Other code must look up a protocol's capabilities in its record. */
+/**
+ * Code outside those folders must look up what a protocol can do in the protocol's record, instead of testing its
+ * name.
+ */
 test('no source outside the protocol folders names a protocol or compares against a mode name', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' });
   const sources = files.filter((file) => /\.tsx?$/.test(file));

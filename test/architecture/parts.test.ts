@@ -1,4 +1,3 @@
-/** The parts of `npm run prove` must together cover the full run, with each test run once. */
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,11 +7,11 @@ import { PARTS, everything, filesOf } from '../parts.mjs';
 
 const parts = Object.values(PARTS);
 
-test('every step of the full prove run belongs to some part', () => {
+test('every step of `npm run prove` belongs to some --part', () => {
   expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));
 });
 
-test('every Vitest test belongs to exactly one part of the prove run', async () => {
+test('every Vitest test belongs to exactly one --part of `npm run prove`', async () => {
   const listed: { file: string }[] = JSON.parse(
     await shellOrThrow('node_modules/.bin/vitest list --filesOnly --json', root),
   );
@@ -21,7 +20,7 @@ test('every Vitest test belongs to exactly one part of the prove run', async () 
   const chosen = parts.flatMap(({ vitest }) =>
     vitest ? [{ own: filesOf(vitest.paths!, files), titles: new RegExp(vitest.titles ?? '') }] : [],
   );
-  // Vitest would treat an empty list as "all files".
+  // No part may have an empty file list, which Vitest would treat as "all files".
   expect(chosen.filter(({ own }) => own.length === 0)).toEqual([]);
   for (const title of ['no-dedupe is found', 'pbs-ssd fits', 'any other title']) {
     // Matches by path substring, as Vitest does.
@@ -33,7 +32,7 @@ test('every Vitest test belongs to exactly one part of the prove run', async () 
   }
 });
 
-test('the parts’ swarm seed ranges are contiguous and add up to the full run', () => {
+test('the parts of `npm run prove` cover the randomized tests’ seeds without gaps or overlaps', () => {
   let next = 0;
   for (const { skip, runs } of parts.flatMap(({ swarm }) => swarm ?? [])) {
     expect(skip).toBe(next);
@@ -42,7 +41,7 @@ test('the parts’ swarm seed ranges are contiguous and add up to the full run',
   expect(next).toBe(everything(true).swarm!.runs);
 });
 
-test('every browser test file belongs to exactly one complete set of shards, each with a build', () => {
+test('every browser test file belongs to exactly one sharded group of `npm run prove`', () => {
   const files = readdirSync(join(root, 'test/e2e'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(spec|test)\./.test(name))
     .map((name) => `test/e2e/${name}`);

@@ -1,4 +1,3 @@
-/** The Open Graph tags that chat apps use for link previews. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 

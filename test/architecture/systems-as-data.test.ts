@@ -1,4 +1,3 @@
-/** The page, the store and the workers know systems only by their records. */
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
@@ -6,7 +5,7 @@ import { SOURCE_FILES } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/** Words that only look like a system's name. */
+/** Exempt strings that happen to equal a case study's name, as "file string". */
 const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
 
 interface Node {
@@ -16,7 +15,7 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
-/** `scenario.name`, and `run.scenario`, which is a name too. */
+/** Matches `scenario.name`, and `run.scenario`, which also holds a name. */
 const NAME = /\bscenario(\??\.name)?$/;
 
 function offencesIn(file: string, code: string): string[] {
@@ -34,7 +33,7 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // `{ system: 'upi' }` is a link to a system, as in the glossary.
+    // `{ system: 'upi' }` is allowed: it is just a link to a case study, as in the glossary.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);
@@ -58,7 +57,7 @@ function offencesIn(file: string, code: string): string[] {
   return found;
 }
 
-test('no file imports a system, names one, or branches on a scenario’s name', () => {
+test('no UI, store or worker file has code specific to one case study', () => {
   const files = SOURCE_FILES.filter(([file]) => /^(ui|store|worker)\//.test(file));
   expect(files.length).toBeGreaterThan(100);
   expect(

@@ -1,4 +1,3 @@
-/** UI and CLI text must use the field's standard terms, not the retired informal ones. */
 import { describe, expect, test } from 'vitest';
 import { SOURCE_FILES, textsOf } from './texts.ts';
 
@@ -45,7 +44,7 @@ describe('the check for retired wording', () => {
     ).toEqual([]);
   });
 
-  test('finds none in user-visible text', () => {
+  test('finds no retired wording in user-visible text', () => {
     const found = SOURCE_FILES.filter(
       ([file, code]) => /^i18n\/|\/text\//.test(file) || code.includes("'hi-Latn'"),
     ).flatMap(([file, code]) =>

@@ -1,4 +1,3 @@
-/** Extracts user-visible strings from the sources, including all conditional branches. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';

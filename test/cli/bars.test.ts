@@ -1,4 +1,4 @@
-/** Acceptance criteria for `mumbai-island-cut` in each mode, over 2 seeds, or 200 in `prove`. */
+/** Acceptance criteria for `mumbai-island-cut` in each mode, over 2 seeds, or 200 under `npm run prove`. */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';
@@ -18,7 +18,7 @@ test(`CP mode refuses some requests and has no violation in ${RUNS} runs`, async
   expectCpBehaviour(many);
 });
 
-test(`AP mode answers every request, has violations from the partition, and converges in ${RUNS} runs`, async () => {
+test(`AP mode stays available at the cost of consistency violations in ${RUNS} runs`, async () => {
   expectApBehaviour(await island('--mode', 'ap'));
 });
 

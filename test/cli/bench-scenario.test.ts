@@ -1,4 +1,3 @@
-/** The benchmark's scenario must pass the same validation limits as an untrusted file. */
 import { expect, test } from 'vitest';
 import { freshRun, runToEnd, saturated } from '../../src/cli/bench/saturated.ts';
 import { runUnwatched } from '../../src/cli/bench/unwatched.ts';
@@ -9,7 +8,7 @@ test('the benchmark’s saturated cluster passes scenario validation', () => {
   expect(parseScenario(structuredClone(saturated()))).toMatchObject({ ok: true });
 });
 
-test('an unobserved run has the same messages and events, but records no history or trace', () => {
+test('a run without history or trace recording has the same messages and events', () => {
   const run = freshRun(saturated(), 'cp');
   const [watched, unwatched] = [runToEnd(run), runUnwatched(run)];
   expect(unwatched.messages).toEqual(watched.messages);

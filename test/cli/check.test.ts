@@ -1,4 +1,3 @@
-/** Tests the `check` command's output and exit codes. */
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -186,7 +185,7 @@ describe('check on recorded histories with known verdicts', () => {
   if (files.length === 0) console.log('skipped: ../shared/histories is absent');
 
   test.runIf(files.length > 0)(
-    'reports the expected verdict and first bad event for every history',
+    'reports the expected verdict and first violating event for every history',
     async () => {
       const counts: Record<string, number> = {};
       for (const name of files) {
@@ -219,7 +218,7 @@ describe('check on recorded histories with known verdicts', () => {
 const HISTORY = (model: string, init: string, ...events: readonly string[]): string =>
   `{"id":"one","model":"${model}","init":${init},"events":[${events.join(',')}]}`;
 
-test('check explains that a causal history with duplicate writes is undecidable, and exits with 3', async () => {
+test('check exits with 3 (undecidable) for a causal history with duplicate writes', async () => {
   const write = '[0,"invoke","write",1],[0,"ok","write",1]';
   const read = '[1,"invoke","read",null],[1,"ok","read",1]';
   const path = put('twice.jsonl', HISTORY('register', '0', write, write, read));

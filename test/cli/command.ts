@@ -1,4 +1,3 @@
-/** Runs the CLI in a child process, as a user would. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -26,7 +25,6 @@ export function command(options: readonly string[], folder = root): Promise<Fini
   });
 }
 
-/** Runs a command with `--json` and parses its output. Throws if the exit code is not 0. */
 export async function commandJson<T>(...options: string[]): Promise<T> {
   const { code, stdout, stderr } = await command([...options, '--json']);
   if (code !== 0) throw new Error(`exit ${code}: ${stderr}`);

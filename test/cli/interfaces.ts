@@ -1,4 +1,3 @@
-/** Builds fake network interfaces, so that a server under test never prints this machine's addresses. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Interfaces } from '../../src/cli/network.ts';
 

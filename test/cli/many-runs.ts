@@ -1,22 +1,18 @@
-/** Helpers that run a scenario over many seeds and assert on the aggregated metrics. */
 import { expect } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { commandJson } from './command.ts';
 
-/** Runs per batch: 200 with PROVE=1, otherwise 2. */
 export const RUNS = process.env['PROVE'] ? 200 : 2;
 
 export function runs(scenario: string, count: number, ...options: string[]): Promise<BatchReport> {
   return commandJson<BatchReport>('simulate', scenario, '--runs', String(count), ...options);
 }
 
-/** Sum of a metric over all runs, from its mean. */
 function total(many: BatchReport, name: string): number {
   const { mean, count } = many.metrics[name]!;
   return Math.round(mean * count);
 }
 
-/** Asserts CP behaviour in every run: no violation, some requests fail or time out, replicas converge. */
 export function expectCpBehaviour({ metrics, runs: all }: BatchReport): void {
   expect(metrics['consistency.violated']).toMatchObject({ count: all, max: 0 });
   const refused = metrics['operations.failed']!.min;
@@ -24,14 +20,12 @@ export function expectCpBehaviour({ metrics, runs: all }: BatchReport): void {
   expect(metrics['consistency.converged']!.min).toBe(1);
 }
 
-/** Asserts AP behaviour: nearly all requests succeed, the partition causes violations, replicas converge. */
 export function expectApBehaviour(many: BatchReport): void {
   const { metrics, runs: all } = many;
   const worst = metrics['availability.worstPlace']!;
   expect(worst.count).toBe(all);
   expect(worst.mean).toBeGreaterThanOrEqual(0.999);
   expect(worst.min).toBeGreaterThanOrEqual(0.99);
-  // At least 190 of 200 runs must have a violation.
   expect(total(many, 'consistency.violated')).toBeGreaterThanOrEqual(0.95 * all);
   // p5 > 0 means that at least 95% of runs have a violation caused by the partition.
   expect(metrics['consistency.violationsByCause.cut']!.p5).toBeGreaterThan(0);

@@ -27,7 +27,6 @@ afterAll(async () => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-/** Packs a tarball in `source` and returns the command that installs it. */
 async function fromTarball(source: string): Promise<string> {
   if (PROVE || !existsSync(join(root, 'dist/sw.js'))) {
     copySources(source);
@@ -38,7 +37,7 @@ async function fromTarball(source: string): Promise<string> {
       cpSync(join(root, name), join(source, name), { recursive: true });
     const build = `import('./src/cli/bundle.mjs').then((m) => m.bundle('.', 'installed', process.argv[1]))`;
     await shellOrThrow(`node -e "${build}" "${source}/dist-cli"`, root);
-    // npm 10 runs `prepare` in spite of --ignore-scripts.
+    // Use `true` as the script shell, because npm 10 runs `prepare` in spite of --ignore-scripts.
     await shellOrThrow('npm pack --ignore-scripts --script-shell true', source);
   }
   expect(readFileSync(join(source, TARBALL)).length).toBeLessThan(2_500_000);
@@ -60,7 +59,10 @@ const INSTALL_SOURCES = [
 
 const commands = new Map<unknown, Promise<string>>();
 
-/** Prepares each source once; the local and global installation tests share the result. */
+/**
+ * Prepares each installation source (tarball or git) once; the local and global installation tests share the
+ * result.
+ */
 function installCommand(prepare: (source: string) => Promise<string>): Promise<string> {
   if (!commands.has(prepare))
     commands.set(prepare, prepare(join(scratch, 'sources', prepare.name)));
@@ -143,7 +145,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     expect(JSON.parse(printed).runs).toBe(2);
   });
 
-  test('help and error messages name the command as it was invoked, and --version prints the version', async () => {
+  test('help and error messages name the command as it was invoked', async () => {
     const help = await shellOrThrow(`${direct} --help`, folder);
     for (const name of ['[--port', 'simulate', 'check', 'swarm', 'systems', 'schema'])
       expect(help).toContain(`  cap-local ${name} `);

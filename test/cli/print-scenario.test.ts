@@ -1,4 +1,3 @@
-/** Tests `simulate --print-scenario` and lenient parsing of options. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,7 +36,7 @@ const ARGUMENT_LISTS: string[][] = [
 ];
 
 test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
-  'the printed scenario for %s reproduces the run and its invariants without options',
+  'simulating the printed scenario for %s reproduces the original run',
   async (_, argv) => {
     const { traceHash, mode, invariants } = await report(...argv);
     const file = saved((await output(...argv, '--print-scenario')).text);
@@ -45,7 +44,7 @@ test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
   },
 );
 
-test('printing a saved run moves its interventions into the timeline and reports its seed', async () => {
+test('--print-scenario moves a saved run’s interventions into the timeline', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });
   const { text, complaint } = await output(saved(JSON.stringify(run)), '--print-scenario');
   expect(JSON.parse(text).timeline).toEqual(run.interventions);

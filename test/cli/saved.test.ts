@@ -1,4 +1,3 @@
-/** Tests `simulate` on saved runs and hand-written files: where the run ends, and which warnings appear. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +27,6 @@ function put(name: string, data: unknown): string {
   return file;
 }
 
-/** Runs `simulate --json` and returns the parsed report and the stderr lines. */
 async function simulateJson(...options: string[]) {
   const { text, code, complaint } = (await simulate([...options, '--json'])) as CommandResult;
   expect(code).toBe(0);
@@ -55,7 +53,7 @@ test('simulates a saved run up to its last intervention, and a link up to its pl
   expect([...file.lines, ...linked.lines]).toEqual([]);
 });
 
-test('simulates a file up to its saved playhead, and long enough for a late payment to complete', async () => {
+test('simulates a run file far enough to cover its saved playhead and its last payment', async () => {
   const withPlayhead = await simulateJson(put('kept.json', runFileText(saved, 96_500_000)));
   expect(withPlayhead.report.simulatedMs).toBe(96_500);
   const run = runOf({ interventions: [pay(70_000_000, 'asha', 100)] });
@@ -71,7 +69,8 @@ test('warns about interventions that fall after the chosen end time', async () =
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // No warning if --until truncates a scenario's timeline, only if the timeline exceeds its own duration.
+  // Ending a scenario's timeline early with --until gives no warning; only a timeline longer than the scenario's
+  // `duration` does.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };
@@ -82,7 +81,7 @@ test('warns about interventions that fall after the chosen end time', async () =
   ]);
 });
 
-test('warns when the file’s settings override --mode, unless --set gave the same setting', async () => {
+test('warns when a scenario file’s settings override --mode', async () => {
   const draft = smallDraft();
   const main = { ...draft.services['main']!, mode: 'tunable' as const, read: 'ALL' as const };
   const file = put('own.json', { ...draft, services: { main } });
@@ -103,7 +102,7 @@ test('warns when the file’s settings override --mode, unless --set gave the sa
   );
 });
 
-test('warns about a likely unit error with its line number, and summarises further warnings as a count', async () => {
+test('warns about a likely unit error and gives its line number', async () => {
   const draft = smallDraft();
   const fast = { ...draft.fibres[0]!, latency: { kind: 'constant', micros: 15 } };
   const more = Array.from({ length: 5 }, (_, i) => ({ ...fast, id: `cable-${i}` }));
@@ -122,7 +121,6 @@ test('warns about a likely unit error with its line number, and summarises furth
   );
   expect(many.lines).toHaveLength(4);
   expect(many.lines[3]).toContain('2 more');
-  // A warning about a --set value has no line number.
   const sound = put('sound.json', draft);
   const set = await simulateJson(
     sound,
@@ -142,7 +140,7 @@ test('warns about a likely unit error with its line number, and summarises furth
   expect(option.lines).toEqual([expect.stringMatching(/^Warning: fibres\.0\.latency\.min: /)]);
 });
 
-test('an invalid setting is reported with its line number if it is in the file, and without one if from --set', async () => {
+test('an invalid setting is reported with a line number only if it comes from the file', async () => {
   const settings = [
     { path: 'clients.asha.deadline', value: '2 s' },
     { path: 'clients.asha.deadline', value: 'long' },
@@ -157,7 +155,7 @@ test('an invalid setting is reported with its line number if it is in the file, 
   expect(message).toMatch(/^clients\.0\.deadline should be a time/);
 });
 
-test('units and comments do not change a file’s trace hash; a syntax error prints one line on stderr', async () => {
+test('writing a scenario file with units and comments does not change its trace hash', async () => {
   const draft = { ...smallDraft(), duration: 1_000_000 };
   const plain = await simulateJson(put('plain.json', draft));
   const text = JSON.stringify(draft, null, 2).replace('1000000,', '"1 s", // short');

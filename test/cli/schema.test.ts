@@ -1,4 +1,3 @@
-/** Checks that the published JSON Schema is current and agrees with the engine's validator. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
@@ -58,7 +57,7 @@ test('every time field in the schema also accepts a string with a unit', () => {
   expect(after.filter((text) => !text.startsWith('},{"$ref":"#/$defs/time"}'))).toEqual([]);
 });
 
-test('the schema accepts all that the engine accepts, and misses only cross-reference and limit errors', () => {
+test('the JSON Schema agrees with the engine’s validator, except on errors that it cannot express', () => {
   const fields = (value: unknown, path: string[] = []): string[][] =>
     typeof value !== 'object' || value === null
       ? []

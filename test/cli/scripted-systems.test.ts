@@ -1,4 +1,3 @@
-/** Systems whose scenario plays its timeline: by name, as a printed file, and as a link. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +18,7 @@ async function reportOf(...options: string[]): Promise<RunReport> {
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
-  '$scenario.name produces the same run from its name, its printed file and its link',
+  '$scenario.name produces the same run whether given by name, as a printed file or as a link',
   async ({ scenario, readings }) => {
     const report = await reportOf(scenario.name.toUpperCase());
     expect(report.operations.ok).toBeGreaterThan(0);

@@ -1,4 +1,3 @@
-/** Tests the installed package's HTTP server against a small fixture page. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { Server, request } from 'node:http';
@@ -163,7 +162,7 @@ test('when bound to loopback, reports that no other device can connect', async (
   expect(await networkOf(urlsIn(printed)[0]!)).toEqual([]);
 });
 
-test('reports that no network was found, and serves the address of a network joined later', async () => {
+test('picks up a network that is joined after the server started', async () => {
   const interfaces = vi.fn((): Interfaces => {
     throw new Error('not permitted');
   });
@@ -174,7 +173,7 @@ test('reports that no network was found, and serves the address of a network joi
   expect(await networkOf(own)).toEqual([own.replace('127.0.0.1', '127.0.0.2')]);
 });
 
-test('lists Wi-Fi addresses before containers and VPNs, and IPv6 only if the server listens on it', () => {
+test('lists Wi-Fi addresses before those of containers and VPNs', () => {
   const interfaces = interfacesOf({
     lo: ['127.0.0.1', '::1'],
     docker0: ['192.0.2.1'],

@@ -1,4 +1,3 @@
-/** Runs command lines as a user's shell would, in folders that a test has set up. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readdirSync } from 'node:fs';
@@ -67,7 +66,6 @@ export async function withServer(
   return finished;
 }
 
-/** Starts a server on a free loopback port, so that the port is in use. */
 export async function occupyPort(): Promise<{ server: Server; port: number }> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -137,12 +137,12 @@ describe('simulate: a single run', () => {
     expect(silent.messages.lost).toBeGreaterThan(short.messages.lost);
   });
 
-  test('--as-shipped applies the upstream defaults, reports them and includes them in the link', async () => {
+  test('--as-shipped applies the real systems’ default settings', async () => {
     const ours = await commandJson<RunReport>(...CUT, '--mode', 'tunable');
     expect(ours).not.toHaveProperty('asShipped');
     const shipped = await commandJson<RunReport>(...CUT, '--mode', 'tunable', '--as-shipped');
     expect(shipped).toMatchObject({ asShipped: true, asShippedExcept: [] });
-    // With the upstream defaults, replicas take 18 s to detect the partition.
+    // With Cassandra's defaults, replicas take 18 s to detect the partition, which lowers availability.
     expect(shipped.availability.overall!).toBeLessThan(ours.availability.overall! - 0.02);
     const linked = await commandJson<RunReport>('simulate', shipped.link!);
     expect(timeless(linked)).toEqual(timeless(shipped));
@@ -157,7 +157,7 @@ describe('simulate: a single run', () => {
     const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
     const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
     expect([waiting.mode, guessing.mode]).toEqual(['cp', 'ap']);
-    // There is no partition: `wait` is slower only because it contacts other replicas first.
+    // There is no partition: the `wait` strategy is slower only because it contacts other replicas first.
     expect(waiting.latencyMs.read.p50!).toBeGreaterThan(2 * guessing.latencyMs.read.p50!);
     const again = ['simulate', waiting.link!, '--until', '30s'];
     expect(await commandJson<RunReport>(...again)).toMatchObject({
@@ -271,7 +271,7 @@ describe('simulate: exported files', () => {
     return seen.length - new Set(seen).size;
   }
 
-  test('--history writes a well-formed history: one open operation per process, versions by id', async () => {
+  test('--history writes a well-formed history', async () => {
     const { model, init, events } = await historyOf('cp');
     expect([model, init]).toEqual(['update-register', 0]);
     const open = new Map<number, FileEvent>();
@@ -343,8 +343,8 @@ test('two commands started concurrently in a fresh clone both succeed and share 
   expect(cached.filter((name) => name.startsWith('build-'))).toEqual([]);
 }, 60_000);
 
-describe('simulate: readings', () => {
-  test('a report includes the common readings and those of its system, keyed by name', async () => {
+describe('simulate: named metrics (readings)', () => {
+  test('a report includes the common metrics and those of its case study, keyed by name', async () => {
     const { readings, availability, latencyMs, consistency } = await commandJson<RunReport>(
       'simulate',
       'trains',
@@ -359,7 +359,7 @@ describe('simulate: readings', () => {
     });
   });
 
-  test('--readings limits a batch to the named readings without changing their values', async () => {
+  test('--readings limits a batch to the named metrics without changing their values', async () => {
     const batch = [...CUT, '--runs', '2', '--until', '15s'];
     const full = await commandJson<BatchReport>(...batch);
     const few = await commandJson<BatchReport>(...batch, '--readings', 'Availability, p99');
@@ -372,7 +372,7 @@ describe('simulate: readings', () => {
     });
   });
 
-  test('rejects an unknown reading and lists the valid ones', async () => {
+  test('rejects an unknown metric name and lists the valid ones', async () => {
     const { code, stderr } = await command([...CUT, '--readings', 'speed']);
     expect([code, stderr]).toEqual([
       2,

@@ -18,7 +18,7 @@ test('a summary counts and sorts values numerically, and is null for an empty li
   expect(summarise([])).toBeNull();
 });
 
-test('flattens a report’s numbers to dotted paths, keying list items by name and unprefixing metrics', () => {
+test('flattens a report’s numbers to dotted paths', () => {
   const report = {
     scenario: 'x',
     availability: { overall: 0.5, worstPlace: null },

@@ -19,7 +19,7 @@ test('finds no violation and exits with 0 when no bug is injected', async () => 
   expect(code).toBe(0);
 });
 
-test('detects an injected bug, prints the violated property and a link that reproduces it, and exits with 1', async () => {
+test('reports an injected bug with a link that reproduces the violation', async () => {
   const { code, stdout } = await command(['swarm', '--bug', 'quorum-of-reachable', '--json']);
   const found = JSON.parse(stdout) as { firstFailure: { promise: string; link: string } };
   expect(found).toMatchObject({ safetyViolations: 1, livenessFailures: 0 });
@@ -31,7 +31,7 @@ test('detects an injected bug, prints the violated property and a link that repr
   expect(code).toBe(1);
 });
 
-test('--table reports the seed that exposes a bug, and that the same runs pass without the bug', async () => {
+test('--table reports the seed that exposes a bug', async () => {
   const argv = ['swarm', '--table', '--bug', 'hint-for-wrong-copy', '--runs', '3', '--json'];
   const { code, stdout } = await command(argv);
   expect(JSON.parse(stdout)).toEqual([

@@ -1,4 +1,3 @@
-/** Tests printing a system to a file, editing the file and running it. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +25,7 @@ function saved(text: string): string {
 
 const TEXT = await loadText('trains', 'en');
 
-/** The record, or the refusal. */
+/** Parses a case study file. Returns its record, or the failed parse result. */
 function readSystemFile(text: string) {
   const read = readRunFile(text);
   return read.ok ? systemOf(read.file.run.scenario)?.record : read;
@@ -44,38 +43,41 @@ function edited(changes: Record<string, unknown>): string {
   return JSON.stringify(file, null, 2);
 }
 
-test.each(BUILT_IN_SYSTEMS)('$scenario.name reads back from its file and link', async (system) => {
-  const { name } = system.scenario;
-  const [en, hinglish, hi] = await Promise.all(
-    (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
-  );
-  const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
-  expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
-  validate(JSON.parse(text));
-  expect(validate.errors ?? []).toEqual([]);
+test.each(BUILT_IN_SYSTEMS)(
+  '$scenario.name round-trips through its file and its link',
+  async (system) => {
+    const { name } = system.scenario;
+    const [en, hinglish, hi] = await Promise.all(
+      (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
+    );
+    const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
+    expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
+    validate(JSON.parse(text));
+    expect(validate.errors ?? []).toEqual([]);
 
-  // Hindi takes the most bytes.
-  const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
-  const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
-  const link = encoded.ok ? decodeLink(encoded.value) : encoded;
-  const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
-  expect(opened).toEqual({ ...system, text: { hi } });
-});
+    // Test the link with the Hindi text, which takes the most bytes.
+    const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
+    const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
+    const link = encoded.ok ? decodeLink(encoded.value) : encoded;
+    const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
+    expect(opened).toEqual({ ...system, text: { hi } });
+  },
+);
 
-test('the published schema is what the command prints, and refuses a wrong shape', async () => {
+test('the published case study schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
   for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
 });
 
-test('--print has the language of the command, or all three', async () => {
+test('--print includes text in the command’s language, or in all three', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
   expect(await languages('--lang', 'hi')).toEqual(['hi']);
   expect(await languages('--all-languages')).toEqual(['en', 'hi-Latn', 'hi']);
 });
 
-test('every wrong name is reported at once, with its line and the choices', () => {
+test('reports all unknown names at once, each with its line and the valid choices', () => {
   const text = edited({ 'tries.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
   const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
@@ -85,13 +87,13 @@ test('every wrong name is reported at once, with its line and the choices', () =
   });
 });
 
-test('markup, direction marks and the key __proto__ stay text', () => {
+test('markup, bidi control characters and the key __proto__ are treated as plain text', () => {
   const name = '<img src=x onerror=alert(1)> \u200fمرحبا';
   const text = edited({ 'text.en.name': name }).replace('"en": {', '"en": { "__proto__": "x",');
   expect(readSystemFile(text)).toMatchObject({ text: { en: { name } } });
 });
 
-test('a system file with comments, units and mixed case parses the same as the canonical file', () => {
+test('a case study file with comments, units and mixed case parses the same as the canonical file', () => {
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
   expect(read).toMatchObject({
@@ -194,7 +196,7 @@ test.each<[string, string, Record<string, unknown>]>([
   });
 });
 
-test('a printed system yields the same measurements as the built-in one', async () => {
+test('a case study printed to a file yields the same measurements as the built-in one', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
@@ -204,7 +206,7 @@ test('a printed system yields the same measurements as the built-in one', async 
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('simulate reports a reading added to the file, and systems fails a false claim about it', async () => {
+test('a metric added to a case study file is measured, and a false claim about it fails', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);
@@ -216,7 +218,7 @@ test('simulate reports a reading added to the file, and systems fails a false cl
 });
 
 test.each(['systems', 'simulate'])(
-  '%s reports the line of an error in a system file and exits with 2',
+  '%s reports the line of an error in a case study file and exits with 2',
   async (name) => {
     const text = edited(named({ ...OK, site: 'pune' }));
     const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;

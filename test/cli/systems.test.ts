@@ -4,7 +4,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('prints each claim with its range, its measured value and whether it holds', async () => {
+test('prints each of a case study’s claims with its expected range and measured value', async () => {
   const { code, stdout } = await command(['systems', 'trains', '--runs', '2', '--json']);
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({
@@ -19,7 +19,7 @@ test('prints each claim with its range, its measured value and whether it holds'
   expect(code).toBe(rows.every(({ holds }) => holds) ? 0 : 1);
 });
 
-test('rejects an unknown system, lists the valid ones and exits with 2', async () => {
+test('rejects an unknown case study and lists the valid ones', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   expect(stderr).toBe(
     'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, not "trams".\n',

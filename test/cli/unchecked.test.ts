@@ -1,4 +1,3 @@
-/** Tests how `simulate` and `check` report keys to which no checker applies (CRDTs). */
 import { expect, test } from 'vitest';
 import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';

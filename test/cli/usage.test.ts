@@ -23,7 +23,6 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Returns the message of the UsageError that `result` rejects with. Throws if it resolves. */
 async function refusal(result: Promise<unknown>): Promise<string> {
   try {
     await result;

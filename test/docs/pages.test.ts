@@ -1,4 +1,3 @@
-/** Checks the manual's links, source paths, JSON examples and headline figures. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -11,7 +10,6 @@ import type { Page } from './pages.ts';
 
 const readme = pageAt('README.md');
 
-/** Returns the anchors that GitHub generates from a page's headings. */
 const anchorsOf = ({ text }: Page): string[] =>
   Array.from(proseOf(text).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
     heading!
@@ -79,7 +77,7 @@ test('every page can be reached from the README', () => {
 
 describe('JSON examples in the engine’s manual, merged into the complete example, parse and run', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // Lesson and reading examples are not scenarios. test/lesson runs the lesson example.
+  // Examples of lessons and metrics are not scenarios, so skip them. test/lesson runs the lesson example.
   const examples = PAGES.filter(({ path }) =>
     /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
   ).flatMap(({ path, text }) =>

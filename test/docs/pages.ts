@@ -1,4 +1,3 @@
-/** Helpers that load and parse the repository's Markdown pages. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../cli/command.ts';
@@ -22,7 +21,6 @@ export const pageAt = (path: string): Page => PAGES.find((page) => page.path ===
 
 const FENCE = /^ *```(\w*)\n([^]*?)^ *```$/gm;
 
-/** Returns the contents of the fenced code blocks in any of the given languages. */
 export const blocksOf = (text: string, ...languages: string[]): string[] =>
   [...text.matchAll(FENCE)].filter((block) => languages.includes(block[1]!)).map((b) => b[2]!);
 

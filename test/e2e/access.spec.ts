@@ -1,4 +1,3 @@
-/** Accessibility tests: axe on every opening step, panel and dialog; focus, keyboard and target sizes. */
 import type { Page } from '@playwright/test';
 import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
@@ -7,7 +6,6 @@ import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-/** With PROVE=1, every language is tested on both desktop and touch screens. */
 const LANGUAGES = process.env['PROVE']
   ? ([
       ['English', '@touch'],
@@ -18,7 +16,7 @@ const LANGUAGES = process.env['PROVE']
 
 for (const [language, tag] of LANGUAGES) {
   test(
-    `axe finds no violation in any step of the opening: ${language}`,
+    `axe finds no violation in any step of the guided intro: ${language}`,
     { tag },
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -219,6 +217,6 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // The first stop, `elsewhere`, is the shared-link banner.
+  // The first Tab stop, reported as `elsewhere`, is the shared-link banner.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

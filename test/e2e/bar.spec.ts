@@ -1,10 +1,9 @@
-/** Checks that the bottom bar fits in one row at the two reference sizes. */
 import type { Page } from '@playwright/test';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-/** Returns the bar's controls that overlap the scrubber's touch area or extend off screen. */
+/** Returns the bottom bar's controls that overlap the timeline slider's touch area or extend off screen. */
 const misplaced = (page: Page): Promise<string[]> =>
   page.locator('footer.bar').evaluate((bar) => {
     const edge = bar.querySelector('[role=slider]')!.getBoundingClientRect();
@@ -22,7 +21,7 @@ for (const [width, height, tallest] of [
 ] as const) {
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const size = `${width}x${height}, ${language}`;
-    test(`the bar offers the traffic setting directly, and its scrubber overlaps no button: ${size}${language === 'en' ? '' : ' @prove'}`, async ({
+    test(`the bottom bar’s controls fit on screen, clear of the timeline slider: ${size}${language === 'en' ? '' : ' @prove'}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });

@@ -1,4 +1,3 @@
-/** Tests classroom use: a teacher serves the page from a laptop to the students' devices. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,3 @@
-/** Tests side-by-side comparison: interventions apply to all systems, and the view survives a reload. */
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as says } from '../../src/i18n/compare/en.ts';
@@ -31,19 +30,15 @@ async function beside(visit: Visit): Promise<Visit> {
 const system = (page: Page, n: number, of: number): Locator =>
   page.getByRole('region', { name: says.system({ n, of }) });
 
-/** Locates the Pay button, which is shared by all compared systems. */
 const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
   on.button(visit, visit.words.phone.payLabel({ name: personName(visit.words, person), amount }));
 
-/** Locates the number shown next to the bar with this label. */
 const figure = (within: Locator, label: string): Locator =>
   within
     .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
     .locator('b');
 
-test('one press shows all three modes in aligned rows, with nothing to scroll', async ({
-  page,
-}) => {
+test('one press shows all three modes side by side, without scrolling', async ({ page }) => {
   const visit = await on.visit(page);
   await on.skip(visit, { traffic: true });
   await expect(on.traffic(visit, 'light')).toBeChecked();
@@ -72,9 +67,7 @@ test('one press shows all three modes in aligned rows, with nothing to scroll', 
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test('a cut on one map and a payment apply to all systems, and each shows its own figures @prove', async ({
-  page,
-}) => {
+test('a cut and a payment apply to all compared runs @prove', async ({ page }) => {
   const visit = await compared(page);
   const { words } = visit;
   // Turn off slow motion: only the outcomes matter here.
@@ -106,16 +99,14 @@ test('a cut on one map and a payment apply to all systems, and each shows its ow
   await injectAxe(page);
   expect(await axeViolations(page)).toEqual([]);
 
-  // The URL holds the whole comparison.
   await page.reload();
   await expectFigures();
-  // The browser's Back button returns to the single-system view.
   await page.goBack();
   await expect(page.locator('.lane')).toHaveCount(0);
   await expect(on.phone(visit, 'asha')).toBeVisible();
 });
 
-test('each system shows its correct mode while a long run is still being simulated @prove', async ({
+test('each compared run shows its correct mode while still being simulated @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 12 }];
@@ -221,7 +212,7 @@ test('the comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove'
     ends.nth(0),
     ends.nth(1),
     on.button(visit, says.close),
-    // The amount is left out: it is capped by the remaining balance.
+    // Match the label without the amount, which varies with the remaining balance.
     page.getByRole('button', { name: /^Ravi: pay/ }),
   ];
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.98 });
@@ -230,7 +221,7 @@ test('the comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove'
   expect(await layoutDefects(page)).toEqual([]);
 });
 
-test('a phone compares two systems and switches between them by swipe or button @touch-only @prove', async ({
+test('a small screen switches between two compared runs by swipe or button @touch-only @prove', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -246,7 +237,6 @@ test('a phone compares two systems and switches between them by swipe or button 
   await expect(second.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await page.getByRole('button', { name: /^CP Raft\s*, System 1 of 2$/ }).click();
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
-  // The results of both systems appear below, whichever map is visible.
   await pay(visit, 'asha', 400).click();
   await expect(page.getByRole('list', { name: says.ends }).getByText(/^1\/1/)).toHaveCount(2);
 });

@@ -1,4 +1,3 @@
-/** Checks that the consistency models panel shows the expected verdicts for pinned runs and histories. */
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
@@ -21,7 +20,6 @@ import { expect, test } from './steps/test.ts';
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
 
-/** Opens a run at its end, then opens the consistency models panel from See why. */
 async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'): Promise<Locator> {
   const { duration } = createSimulation(run).scenario;
   await presetLanguage(page, language, true);
@@ -45,13 +43,12 @@ const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
 PINNED_RUNS.forEach(({ what, run, broken }, at) => {
   const language = LANGUAGES[at % LANGUAGES.length]!;
-  // Only the second run is tested without PROVE=1.
   test(`marks the violated consistency models: ${what} (${language}) @touch${at === 1 ? '' : ' @prove'}`, async ({
     page,
   }) => {
     const panel = await openModelsAtEnd(page, run, language);
     expect(await violatedModelsIn(panel)).toEqual(ordered(broken));
-    // Each violated model has one visible mark: in the diagram, or in the list if there is no diagram.
+    // Each violated model has one visible icon: in the diagram, or in the list if there is no diagram.
     const marks = panel.locator('.ladder .standing-mark-broken path:first-child');
     await expect(marks.filter({ visible: true })).toHaveCount(broken.length);
     const { ladder } = CHECKER_CATALOGUES[language].says;

@@ -1,10 +1,11 @@
-/** Decisions and the grid with the real batch worker, a real slider, and a phone's width. */
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
 
-test('a decision is moved by key and by pointer, and a reload keeps it', async ({ page }) => {
+test('the slider that moves a scenario’s decision in time keeps its value after a reload', async ({
+  page,
+}) => {
   await page.goto('./?systems');
   await page.getByRole('dialog').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
   const open = page.getByRole('button', { name: 'Decisions' });
@@ -32,7 +33,9 @@ test('a decision is moved by key and by pointer, and a reload keeps it', async (
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
 
-test('the grid fits a phone, and a cell opens its run', async ({ page }) => {
+test('the strategy comparison grid fits a small screen, and a cell opens its run', async ({
+  page,
+}) => {
   await page.goto('./?systems');
   await page.getByRole('dialog').getByRole('button', { name: 'What if the network' }).click();
   await page.getByRole('region').getByRole('button', { name: 'What if the network' }).click();

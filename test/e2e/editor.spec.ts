@@ -1,4 +1,3 @@
-/** Tests the scenario editor: building, saving and sharing a scenario, and per-field validation. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Micros, Run, Scenario } from '../../src/engine/index.ts';
@@ -76,7 +75,6 @@ async function build(page: Page, editor: Locator): Promise<void> {
   await press(page, heals.getByText(NEW, { exact: true }));
 }
 
-/** Runs the editor's scenario and pauses after the end of its timeline. */
 async function runIt(page: Page, editor: Locator): Promise<void> {
   await press(page, button(editor, en.run));
   await expect(editor).toHaveCount(0);
@@ -98,7 +96,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('a scenario built in the editor has the same hash in the page, from its file or link, and on the CLI @touch @prove', async ({
+test('a scenario built in the editor has the same hash in the page and on the CLI @touch @prove', async ({
   page,
 }) => {
   await page.setViewportSize(
@@ -176,14 +174,12 @@ test('an invalid value is reported at its field, disables Run, and can be undone
   await expect(least).toHaveAccessibleDescription(/Minimum, in ms.*at least 0\.001\sms/);
   await expect(button(editor, en.run)).toBeDisabled();
   await expect(editor.getByText(en.runsNot({ n: 1 }))).toBeVisible();
-  // Clicking an entry in the error list focuses its field.
   await press(page, editor.getByRole('list', { name: en.wrong }).getByRole('button'));
   await expect(least).toBeFocused();
   await press(page, button(editor, en.undo));
   await expect(least).toHaveValue('23');
   await expect(button(editor, en.run)).toBeEnabled();
 
-  // A duplicate name is rejected.
   const name = cable.getByLabel(en.name, { exact: true });
   await name.fill('airoli');
   await name.press('Enter');
@@ -193,14 +189,12 @@ test('an invalid value is reported at its field, disables Run, and can be undone
   await name.press('Enter');
   await expect(button(editor, en.run)).toBeEnabled();
 
-  // An invalid file leaves the draft unchanged.
   const absurd = { name: 'absurd.json', mimeType: 'application/json' };
   await editor
     .getByLabel(en.open)
     .setInputFiles({ ...absurd, buffer: Buffer.from('{"version":1,"name":"<b>"}') });
   await expect(editor.getByText(/^This file was not opened\./)).toBeVisible();
 
-  // The draft survives closing and reopening the editor.
   await press(page, button(editor, words.buttons.close));
   const again = await openEditor(page);
   await expect(again.getByText('sea-cable', { exact: true })).toBeVisible();
@@ -221,7 +215,6 @@ test('moving a site, removing a host and running the scenario work by keyboard a
   await expect(editor.getByText(/^Vashi: 73\.\d+° east, 19\.0\d+° north\.$/)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(editor.getByLabel(en.fields.lon)).toBeFocused();
-  // A newly added item receives focus.
   await button(editor, en.add.site).focus();
   await page.keyboard.press('Enter');
   const added = editor.locator('details.edit-item > summary', { hasText: 'place-1' });
@@ -305,7 +298,6 @@ test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
     await expect(lon).toBeVisible({ timeout: 2000 });
   }).toPass();
   await expect(lon).not.toHaveValue('72.8169');
-  // A whole drag is a single undo step.
   await press(page, button(editor, en.undo));
   await expect(lon).toHaveValue('72.8169');
 });
@@ -324,7 +316,6 @@ for (const { id: language } of LANGUAGE_CHOICES.filter(
     const editor = await openEditor(page, language);
     await editor.getByLabel(text.begin.label).selectOption('mumbai-island-cut');
     await press(page, button(editor, text.begin.open));
-    // Expand every section and its first item.
     for (const section of await editor.locator('details.edit-section').all()) {
       if (!(await section.evaluate((part: HTMLDetailsElement) => part.open)))
         await press(page, section.locator('> summary'));

@@ -1,4 +1,3 @@
-/** Checks that a run has the same trace hash in Node and in a worker of every browser. */
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, preview } from 'vite';

@@ -30,7 +30,7 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
 }
 
 INPUT_METHODS.forEach((way, turn) => {
-  // Only in `prove`: the component tests already cover every fault in `npm test`.
+  // Tagged @prove to keep it out of `npm test`, where the component tests already cover every fault.
   const tag = way === 'touch' ? ' @touch-only @prove' : ' @prove';
   const deeds = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
 

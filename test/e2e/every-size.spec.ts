@@ -1,6 +1,6 @@
 /**
  * Checks the layout on small screens and with large fonts: no text overlaps or is clipped, and no control is
- * clipped or too small. The lists of steps and panels are imported from the app.
+ * clipped or too small. The lists of intro steps and panels to check are imported from the app.
  */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
@@ -8,7 +8,7 @@ import { SYSTEMS } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
-import type { Panel } from '../../src/store/state/panels.ts';
+import type { PanelId } from '../../src/store/state/panels.ts';
 import type { LinkContent } from '../../src/share/link.ts';
 import { waitForFreePlay, fragmentOf, partitionTimeline, openRun, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
@@ -40,7 +40,6 @@ const SIZES: readonly Size[] = [
   { name: 'letters of 24 px', width: 1280, height: 720, letters: 24 },
   { name: 'letters of 32 px', width: 1280, height: 720, letters: 32 },
 ];
-/** Without PROVE=1, test only the smallest size, where most problems appear. */
 const TRIED = process.env['PROVE'] ? SIZES : SIZES.slice(0, 1);
 
 async function setSize(page: Page, { width, height, letters = 16 }: Size): Promise<void> {
@@ -69,7 +68,6 @@ const THREE_SIDES: Run['interventions'] = [
   { kind: 'cut', at: 3_000_001, fibres: MUMBAI_CUTS[2]!.fibres },
 ];
 
-/** Free-play states to check, each a run and a playhead. */
 const STATES: readonly (readonly [name: string, Run, at: number, Partial<LinkContent>?])[] = [
   ['whole again', runOf('ap'), 6_000_000],
   ['cut, and refused', runOf('cp'), 3_900_000],
@@ -93,7 +91,7 @@ const BROKEN: Run = runOf('ap', {
   ].toSorted((a, b) => a.at - b.at) as Run['interventions'],
 });
 
-/** A run whose list value is too long for the phones and the value labels on the map. */
+/** A run whose list value is too long for the clients' cards and the replicas' value labels. */
 const LISTED: Run = runOf('ap', {
   scenario: 'merging',
   interventions: ['diyas', 'marigolds, 2 kg', 'sweets'].map((item, i) => ({
@@ -115,7 +113,7 @@ const paying = (at: number, client: string, key: string): Run['interventions'][n
   },
 });
 
-/** A pending inter-bank payment with a circuit breaker: the longest status text a phone shows. */
+/** A pending inter-bank payment with a circuit breaker: the longest status text that a client's card shows. */
 const PENDING: Run = runOf('cp', {
   scenario: 'upi',
   settings: [{ path: 'strategy', value: 'breaker' }],
@@ -125,7 +123,7 @@ const PENDING: Run = runOf('cp', {
   ],
 });
 
-/** The north is still partitioned, and Kabir has paid by every payment method. */
+/** A run in which the north is still partitioned and the client Kabir has paid by every payment method. */
 const BILLED: Run = runOf('ap', {
   scenario: 'paytm',
   interventions: [
@@ -200,7 +198,7 @@ test.describe('layout at every screen and font size', () => {
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const tag = language === 'en' ? [] : '@prove';
 
-    test(`every step of the opening fits: ${language} @prove`, async ({ page }) => {
+    test(`every step of the guided intro fits: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await page.goto('./');
       const found: string[] = [];
@@ -211,7 +209,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`each system and its panel fit: ${language} @prove`, async ({ page }) => {
+    test(`each case study and its panel fit: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       const found: string[] = [];
       for (const { scenario } of SYSTEMS) {
@@ -257,7 +255,9 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`a wallet, cards, NEFT and their conflicts fit: ${language} @prove`, async ({ page }) => {
+    test(`the Paytm case study’s payment methods and conflicts fit: ${language} @prove`, async ({
+      page,
+    }) => {
       await presetLanguage(page, language, false);
       await page.goto(`./#${fragmentOf(BILLED, 41_000_000)}`);
       await waitForFreePlay(page);
@@ -289,7 +289,7 @@ test.describe('layout at every screen and font size', () => {
       }
       await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
-      for (const panel of Object.keys(PANELS) as Panel[]) {
+      for (const panel of Object.keys(PANELS) as PanelId[]) {
         await openPanel(page, panel);
         found.push(...(await atEverySize(page, panel)));
         await openPanel(page, null);

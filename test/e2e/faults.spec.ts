@@ -1,4 +1,3 @@
-/** Tests fault injection in the built app by mouse, touch and keyboard, with undo and shared links. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
@@ -27,7 +26,6 @@ async function openFaultFreeRun(page: Page): Promise<void> {
   await expect(sign(page, 'worli')).toBeVisible();
 }
 
-/** Asserts that the toast, which screen readers announce, contains `sentence`. */
 async function expectToast(page: Page, sentence: string): Promise<void> {
   await expect(page.locator('.toast')).toContainText(sentence);
 }
@@ -156,7 +154,7 @@ test('messages can be blocked one way, both ways or from one host, and held and 
   await expect(cell('Worli', 'Nariman Point', 'held')).toBeVisible();
 });
 
-test('tapping a value label or a link opens its fault menu, and a storm can be dragged onto links @touch', async ({
+test('tapping a replica or link on the map opens its fault menu @touch', async ({
   page,
   isMobile,
 }) => {
@@ -204,9 +202,7 @@ test('drawing a closed loop around a site cuts all its links @touch', async ({
   await expect(cable(page, 'mahim-causeway')).toHaveAccessibleName(/cut/);
 });
 
-test('fault menus, the host grid, the storm and undo work by keyboard, and the link replays to the same hash @prove', async ({
-  page,
-}) => {
+test('faults can be injected and undone by keyboard alone @prove', async ({ page }) => {
   await openFaultFreeRun(page);
   await sign(page, 'andheri').focus();
   await page.keyboard.press('Enter');
@@ -235,13 +231,13 @@ test('fault menus, the host grid, the storm and undo work by keyboard, and the l
   await page.keyboard.press('Enter');
   const disc = page.locator('.storm-disc');
   await expect(disc).toBeFocused();
-  // Move the storm out to sea, where it covers no link, then back.
+  // Move the draggable storm out to sea, where it covers no link, then back.
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowLeft');
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');
   await expect(disc).toHaveAccessibleName(/No cable lies under it/);
   await page.keyboard.press('Enter');
   await expect(disc).toBeFocused();
-  // The distance depends on the size of the value labels, and so on the font.
+  // Move the storm until it is over a cable. How far that is depends on the map's layout, and so on the font.
   while (/No cable/.test((await disc.getAttribute('aria-label')) ?? '')) {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowUp');

@@ -1,4 +1,3 @@
-/** Tests the feed, inspector and model card in the built app by mouse, touch, keyboard and axe. */
 import type { Locator, Page } from '@playwright/test';
 import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
@@ -29,7 +28,7 @@ async function pause(page: Page): Promise<void> {
   if ((await tool.count()) > 0) await tool.click();
 }
 
-test('clicking a feed entry seeks to its time, Back returns, and the run is unchanged @touch', async ({
+test('clicking an event log entry seeks to its time without changing the run @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), SETTLED);
@@ -51,9 +50,7 @@ test('clicking a feed entry seeks to its time, Back returns, and the run is unch
   expect(after.link.run.interventions).toEqual(before.link.run.interventions);
 });
 
-test('the feed filters by kind and site, and updates while the user cuts links on the map @prove', async ({
-  page,
-}) => {
+test('the event log filters by kind and site while it updates live @prove', async ({ page }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
   await openFromMore(page, 'feed');
   // A run opened from a link stays paused until Play is pressed.
@@ -67,7 +64,6 @@ test('the feed filters by kind and site, and updates while the user cuts links o
   await expect(lines(page).filter({ hasText: 'Cut: ' })).toHaveCount(0);
   await dialog(page).getByRole('combobox').selectOption('worli');
   for (const text of await lines(page).allInnerTexts()) expect(text).toContain('Worli');
-  // The panel is not modal: the map and the bar remain usable.
   await page.locator('footer.bar').getByRole('button', { name: words.bar.repairAll }).click();
   await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
   await dialog(page).getByRole('combobox').selectOption('');
@@ -75,7 +71,7 @@ test('the feed filters by kind and site, and updates while the user cuts links o
   await page.keyboard.press('Escape');
 });
 
-test('a value label on the map opens the inspector by tap or key, and switches its replica once open @touch @prove', async ({
+test('a replica’s value label on the map opens that replica in the inspector @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -104,7 +100,7 @@ test('a value label on the map opens the inspector by tap or key, and switches i
   await expect(sign('worli')).toBeFocused();
 });
 
-test('the model card describes the current mode, opens from About, and Back returns to About', async ({
+test('the panel on modelling assumptions opens from About and describes the current mode', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);

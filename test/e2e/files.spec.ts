@@ -1,4 +1,3 @@
-/** Checks that the app requests only its own files, and works from a sub-path and without storage. */
 import type { Page } from '@playwright/test';
 import {
   waitForFreePlay,
@@ -18,7 +17,6 @@ interface PageLog {
   readonly troubles: string[];
 }
 
-/** Records every request by the page or its worker, and every failure, error and warning. */
 function listen(page: Page): PageLog {
   const log: PageLog = { requests: [], troubles: [] };
   page.on('request', (request) => log.requests.push(request.url()));
@@ -34,13 +32,15 @@ function listen(page: Page): PageLog {
   return log;
 }
 
-/** Makes one payment in free play and waits for its reply. */
 async function payOnce(page: Page): Promise<void> {
   await page.keyboard.press('q');
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('₹');
 }
 
-test('the opening and free play request only the app’s own files', async ({ page, baseURL }) => {
+test('the guided intro and free play request only the app’s own files', async ({
+  page,
+  baseURL,
+}) => {
   const { requests, troubles: errors } = listen(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./');

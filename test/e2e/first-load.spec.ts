@@ -1,4 +1,3 @@
-/** Checks the total gzipped size of the scripts loaded up to the opening's first payment. */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { BENCH_GOALS } from '../../src/cli/bench/rows.ts';
@@ -18,7 +17,7 @@ test('the first load, including the worker, is within its size budget', async ({
     if (pathname.endsWith('.js')) scripts.add(pathname);
   });
   await page.goto('/');
-  // A payment ticket proves that the worker has loaded and run.
+  // A payment receipt on screen proves that the worker has loaded and run.
   await expect(page.locator('.ticket').first()).toBeAttached();
   const sizes = [...scripts].map((path) => [path, bytesOf(path)] as const);
   const total = sizes.reduce((sum, [, bytes]) => sum + bytes, 0);

@@ -1,4 +1,3 @@
-/** Tests free play in the built app: its layout, user interventions, and the operations behind each figure. */
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
@@ -37,7 +36,6 @@ const escaped = (text: string): string => text.replace(/[?.*+|()[\]{}^$\\]/g, St
 const leaveFocus = ({ page }: Visit): Promise<void> =>
   page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
 
-/** Locates a button whose name starts with the first part and contains the others in order. */
 const named = ({ page }: Visit, ...parts: readonly string[]) =>
   page.getByRole('button', { name: new RegExp(`^${parts.map(escaped).join('.*')}`) });
 
@@ -53,7 +51,6 @@ async function atSpeed(visit: Visit, times: number): Promise<void> {
   await close(visit);
 }
 
-/** Asserts that the open panel lists exactly these operations (substrings per row), then closes it. */
 async function expectRows(visit: Visit, rows: readonly (readonly string[])[]): Promise<void> {
   await expect(on.operationRows(visit)).toHaveCount(rows.length);
   for (const [i, parts] of rows.entries()) {
@@ -64,7 +61,6 @@ async function expectRows(visit: Visit, rows: readonly (readonly string[])[]): P
   await close(visit);
 }
 
-/** Reads the seed, the trace hash at the playhead and the interventions from "About this run". */
 async function about(visit: Visit) {
   await on.openMenu(visit);
   await on.button(visit, PANEL_LABELS.about.en.title).click();
@@ -114,7 +110,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after Skip, the page shows only the map, caption, mode selector, dashboard, phones and bar @touch', async ({
+test('skipping the guided intro shows only the main free-play controls @touch', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -134,9 +130,7 @@ test('after Skip, the page shows only the map, caption, mode selector, dashboard
   await expect(page.locator('.toast')).toHaveCount(0);
 });
 
-test('after a cut and payments by keyboard, each figure opens exactly the operations it counts', async ({
-  page,
-}) => {
+test('each number on the dashboard opens exactly the operations it counts', async ({ page }) => {
   const visit = await freePlay(page);
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
@@ -157,7 +151,7 @@ test('after a cut and payments by keyboard, each figure opens exactly the operat
     await named(visit, '2/2', north).click();
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
-  await test.step('the verdict and the balances open their operations', async () => {
+  await test.step('clicking the verdict or a balance lists the operations behind it', async () => {
     await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
     await expect(finding(visit)).toHaveText(live.consistency.explained({ answers: 3 }));
     await consistency(visit).click();
@@ -169,9 +163,7 @@ test('after a cut and payments by keyboard, each figure opens exactly the operat
   });
 });
 
-test('switching mode replays the same interventions, and See why names the cut as the cause', async ({
-  page,
-}) => {
+test('switching mode replays the same interventions', async ({ page }) => {
   const visit = await freePlay(page);
   await crisis(visit);
   await on.button(visit, words.bar.pause).click();
@@ -357,7 +349,7 @@ test('About shows the seed, trace hash and interventions, and can rerun with ano
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the opening do not trigger the cut button that replaces it @prove', async ({
+test('rapid clicks on Next in the guided intro do not trigger the cut button that replaces it @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

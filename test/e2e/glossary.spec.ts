@@ -2,7 +2,7 @@ import { en as says } from '../../src/i18n/glossary/en.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a glossary entry opens from a term, Back returns to the term, and the entry’s example run opens', async ({
+test('a glossary term opens its entry, from which an example run can be opened', async ({
   page,
 }) => {
   await page.goto('/?glossary=quorum');

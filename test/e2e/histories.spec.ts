@@ -1,4 +1,3 @@
-/** Tests importing and exporting histories in the page, including damaged and very large files. */
 import type { Page } from '@playwright/test';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { check as commandCheck } from '../../src/cli/check.ts';
@@ -26,7 +25,6 @@ const line = (id: string, last: number): string =>
   `{"id":"${id}","model":"register","init":0,"events":[[0,"invoke","write",1],[0,"ok","write",1],[1,"invoke","read",null],[1,"ok","read",${last}]]}`;
 const MOMENT = 3_800_000;
 
-/** Simulates dropping a file onto the map. */
 async function drop(page: Page, name: string, text: string): Promise<void> {
   const data = await page.evaluateHandle(
     ([called, content]) => {
@@ -40,7 +38,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('.map', 'drop', { dataTransfer: data });
 }
 
-test('a dropped file gives a verdict per history and a proof of the violation, and leaves the run unchanged', async ({
+test('a dropped history file gets a verdict per history and a proof of each violation', async ({
   page,
 }) => {
   const run = runOf('ap');
@@ -112,7 +110,7 @@ test('checking a very large file can be stopped, and keeps the verdicts so far @
   expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
 });
 
-test('the user can override a model that was inferred from the operations @prove', async ({
+test('the user can override the data model that was inferred from the operations @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);

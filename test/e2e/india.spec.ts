@@ -1,4 +1,3 @@
-/** Tests the India map in the built app: switching to it, cutting links, inspecting replicas and traffic. */
 import type { Locator, Page } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -25,9 +24,7 @@ const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
 
 const india = (more: Partial<Run>): Run => ({ ...runOf('cp', more), scenario: 'india' });
 
-test('@touch switches to India, partitions Delhi with a stroke, reroutes around a cut link, and returns to Mumbai', async ({
-  page,
-}, info) => {
+test('@touch on the India map, a drag across links partitions Delhi', async ({ page }, info) => {
   await on.skip(await on.visit(page));
   await openMap(page, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(
@@ -66,7 +63,6 @@ test('a city’s value label expands to its three replicas by keyboard, and a re
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  // Each replica has the usual fault menu, with the inspector as its first entry.
   const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 2' }) });
   await expect(menu.getByRole('button', { name: words.inside.look })).toBeFocused();
   await page.keyboard.press('Escape');

@@ -1,4 +1,3 @@
-/** Tests injected bugs in the page, the laboratory, and the browser's Back button on a phone. */
 import type { Locator, Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { en as words } from '../../src/i18n/en.ts';
@@ -24,7 +23,7 @@ async function openFromMore(page: Page, name: string): Promise<void> {
   await expect(dialog(page)).toHaveAccessibleName(name);
 }
 
-test('an injected bug shows a banner, appears in links and images, breaks a random run, and can be removed @prove', async ({
+test('an injected bug can be enabled, shown to cause a violation, and removed @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), 4_000_000);
@@ -72,7 +71,7 @@ test('an injected bug shows a banner, appears in links and images, breaks a rand
   });
 });
 
-test('the laboratory opens by URL and computes its figures from runs in the browser @prove', async ({
+test('the laboratory panel computes its results from runs in the browser @prove', async ({
   page,
 }) => {
   await page.goto('./?lab');
@@ -91,11 +90,10 @@ test('the laboratory opens by URL and computes its figures from runs in the brow
   await page.getByLabel(lab.own.write).selectOption('2');
   await expect(atOnce).toContainText('100.0\u00a0%');
   await on.button({ page }, words.buttons.close).click();
-  // Closing the laboratory leads to free play, not to the opening.
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
 });
 
-test('Back closes the open panel without pausing the run, and the chosen speed survives a reload @touch-only', async ({
+test('the browser’s Back button closes the open panel without pausing the run @touch-only', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 4_000_000);

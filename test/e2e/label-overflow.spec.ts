@@ -1,4 +1,3 @@
-/** Checks that text stays within partition labels and payment tickets in every language. */
 import type { Locator, Page } from '@playwright/test';
 import { rupees } from '../../src/i18n/format.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
@@ -45,7 +44,7 @@ for (const [width, height] of [
         expect(await onPlates(page)).toEqual([]);
       });
 
-      test(`the text of an in-flight payment fits its ticket, ${id} @prove`, async ({ page }) => {
+      test(`the text of an in-flight payment fits its receipt, ${id} @prove`, async ({ page }) => {
         const visit = await on.visit(page, id);
         const ticket = page.locator('.ticket');
         await on.button(visit, visit.words.buttons.next).first().click();

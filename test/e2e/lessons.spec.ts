@@ -1,4 +1,3 @@
-/** Tests lessons in a browser: keyboard and screen-reader use, layout, authoring, sharing and printing. */
 import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
@@ -23,7 +22,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to ${name}`);
 }
 
-test('opening a solution link re-verifies the solution in the worker', async ({ page }) => {
+test('a link to an exercise’s solution is verified again when opened', async ({ page }) => {
   await page.goto(`/#${solutions['pending twice']}`);
   await expect(text(page, 'Solved.')).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
@@ -73,7 +72,7 @@ test('the first lesson can be completed by keyboard alone @prove', async ({ page
   await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
-test('the Pending lesson can be completed using only ARIA roles and names, and passes axe @prove @touch', async ({
+test('the lesson on pending payments can be completed using only ARIA roles and names @prove @touch', async ({
   page,
 }) => {
   const found: string[] = [];
@@ -198,7 +197,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {
-    test(`every prediction, figure and exercise of ${lesson.id} fits a small phone and a projector, in ${language} @prove`, async ({
+    test(`every step of ${lesson.id} fits a small phone and a projector, in ${language} @prove`, async ({
       page,
     }) => {
       const found: string[] = [];
@@ -243,7 +242,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
           await page.locator('.lesson-options button').first().click();
           await page.locator('.lesson-on').click();
         }
-        // Skips to the end of the step.
+        // Skip to the end of the lesson step, where its result is shown.
         if (bet && plays) await page.locator('.lesson-on.quiet').click();
         await shown.locator('.figure').waitFor();
         await look(figure.say);

@@ -1,4 +1,3 @@
-/** Tests shared links and files: valid ones restore the same state, and bad ones only show an error. */
 import type { Page } from '@playwright/test';
 import { deflateSync, strToU8 } from 'fflate';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -124,7 +123,6 @@ const deflated = (value: unknown): string =>
 const good = fragmentOf(runOf('cp'), 6_000_000);
 const SCRIPT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
 
-/** Invalid links, each with the error message it must produce. */
 const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegExp])[] = [
   ['nothing of ours', 'hello', /does not look like a link/],
   ['a script', SCRIPT, /does not look like a link/],
@@ -191,7 +189,9 @@ test('an invalid link shows a specific error and leaves the current run unchange
   expect(errors).toEqual([]);
 });
 
-test('an invalid link on a first visit shows an error and starts the opening', async ({ page }) => {
+test('an invalid link on a first visit shows an error and starts the guided intro', async ({
+  page,
+}) => {
   await page.goto(`./#${good.slice(0, 30)}`);
   await expect(toast(page)).toContainText('damaged or cut short');
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree|cut/);
@@ -208,7 +208,6 @@ test('a link pasted into the Open dialog loads its run @prove', async ({ page })
   await expectHash(page, replayed(run, 2_000_000).traceHash());
 });
 
-/** Returns the Mumbai scenario as JSON, with the given fields overridden. */
 const file = (more: object): string => JSON.stringify({ ...mumbai, name: 'mine', ...more });
 const [firstFibre, ...otherFibres] = mumbai.fibres;
 const [firstClient, ...otherClients] = mumbai.clients;
@@ -247,7 +246,7 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
   ['too deep', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
 ];
 
-test('a valid scenario file opens; an invalid one names the bad field and leaves the run unchanged @prove', async ({
+test('opening a scenario file loads it if valid, and otherwise names the bad field @prove', async ({
   page,
 }) => {
   const errors: string[] = [];

@@ -1,4 +1,3 @@
-/** Checks that on a fresh page one drag shows the CAP trade-off on the dashboard, without menus or scrolling. */
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
@@ -44,13 +43,12 @@ const EVERY_DAY = ['mumbai mouse 1280', 'india touch 360'];
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
 
-/** Parses an availability figure ("97 %", or "3/4" for few requests) into a fraction. */
+/** Parses a displayed availability ("97 %", or "3/4" for few requests) into a fraction. */
 async function shareOf(figure: Locator): Promise<number> {
   const [, answered, of = 100] = /^([\d.]+)(?:\/(\d+)|\s%)/.exec(await figure.innerText()) ?? [];
   return Number(answered) / Number(of);
 }
 
-/** Returns the SVG path data that each dashboard chart draws for the current mode. */
 const curves = (visit: Visit): Promise<string[]> =>
   Promise.all(
     ROWS.map((name) =>
@@ -169,7 +167,6 @@ async function partitioned(visit: Visit): Promise<void> {
   await injectAxe(page);
 }
 
-/** Runs `look` in each mode and returns its findings, prefixed with the mode. */
 async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<string[]> {
   const found: string[] = [];
   for (const mode of ['cp', 'ap', 'tunable'] as const) {

@@ -1,4 +1,3 @@
-/** Tests the map: cutting links under traffic, lines from phones to clients, and the loading placeholder. */
 import type { Page } from '@playwright/test';
 import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
@@ -20,7 +19,6 @@ const expectCut = (page: Page, fibres: readonly string[]) =>
 
 const refusing = (page: Page) => attributes(page, '.map-sign[data-lamp="refusing"]', 'data-host');
 
-/** Lists the pairs of map labels, tags, nodes and overlays that overlap. */
 const overlapping = (page: Page) =>
   page.locator('.map').evaluate((map) => {
     const parts = [
@@ -49,7 +47,7 @@ for (const viewport of [
 
     for (const pointer of ['mouse', 'finger'] as const) {
       const tag = (pointer === 'finger') === (viewport.width === 360) ? '' : ' @prove';
-      test(`with traffic running, one stroke partitions South Mumbai and another Delhi: ${pointer}${tag}`, async ({
+      test(`with traffic running, a drag across links partitions the network: ${pointer}${tag}`, async ({
         page,
       }) => {
         await on.skip(await on.visit(page), { traffic: true });
@@ -112,7 +110,7 @@ test('a link to India never shows the Mumbai map while loading', async ({ page }
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
 });
 
-test('a line joins a phone to its client on hover in free play, and always to the selected payer in UPI @prove', async ({
+test('a line joins a client’s card to its map pin on hover, or while its payment is traced @prove', async ({
   page,
 }) => {
   const lines = () => attributes(page, '.map-tether', 'data-to');

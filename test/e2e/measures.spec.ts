@@ -1,4 +1,3 @@
-/** Tests the measures panel: mouse and keyboard use, charts and their tables, light and dark themes. */
 import type { Locator, Page } from '@playwright/test';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
@@ -31,9 +30,7 @@ async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
   await expect(dialog(page)).toHaveAccessibleName(meters.title);
 }
 
-test('clicking an availability count lists its operations, and Back returns to the measures @touch @prove', async ({
-  page,
-}) => {
+test('clicking an availability count lists its operations @touch @prove', async ({ page }) => {
   await openNumbers(page, 'cp');
   await dialog(page)
     .getByRole('button', { name: meters.holds({ answered: 2, of: 2 }) })
@@ -50,9 +47,7 @@ test('clicking an availability count lists its operations, and Back returns to t
   await expect(dialog(page)).toHaveCount(0);
 });
 
-test('the measures panel, a chart and its table work by keyboard, and focus returns to More @prove', async ({
-  page,
-}) => {
+test('the metrics panel and its charts work by keyboard @prove', async ({ page }) => {
   await atMoment(page, runOf('ap'));
   const more = button({ page }, words.bar.more);
   await more.focus();
@@ -104,7 +99,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('a phone with a violated session guarantee shows a marker that leads to the evidence @touch', async ({
+test('a client with a violated session guarantee shows a marker that leads to the evidence @touch', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));

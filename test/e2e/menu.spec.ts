@@ -1,4 +1,3 @@
-/** Tests reaching the main features by mouse, touch and keyboard, and leaving each panel with Back. */
 import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
@@ -11,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('dialog', { name: editor.title });
 
-test('Side by side opens in one click and the editor in two, and Back closes each @touch @prove', async ({
+test('the comparison view opens in one click and the editor in two @touch @prove', async ({
   page,
 }) => {
   await page.goto('./');
@@ -45,14 +44,13 @@ test('the More menu has no horizontal scroll on a small phone, and its last row 
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram opens from See why scrolled to the top, and Back returns to See why @touch @prove', async ({
+test('the space-time diagram opens from the “See why” panel, and Back returns there @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await page.getByRole('button', { name: 'See why' }).first().click();
   await page.getByRole('button', { name: /^Space-time diagram/ }).click();
   const panel = page.getByRole('dialog');
-  // The violation is preselected and described below the diagram.
   await expect(panel.locator('.st-told .panel-lead')).not.toBeEmpty();
   await expect(panel.locator('.st-told h3, .st-told button').first()).toBeAttached();
   expect(await panel.evaluate((dialog) => dialog.scrollTop)).toBe(0);

@@ -1,4 +1,3 @@
-/** Tests the layout on a 360x640 phone, and at the other extreme in presenter view. */
 import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { placeName, shortPlaceName } from '../../src/i18n/names.ts';
@@ -24,7 +23,7 @@ async function boxOf(part: Locator) {
 
 const sign = (page: Page, host: string): Locator => page.locator(`.map-sign[data-host="${host}"]`);
 
-/** Taps the board of a host's value label; the label's own bounding box also includes its stem. */
+/** Taps the box of a host's value label. The label's whole bounding box would also include its leader line. */
 async function tap(page: Page, host: string): Promise<void> {
   const { left, right, top, bottom } = await boxOf(sign(page, host).locator('.map-flap'));
   await page.touchscreen.tap((left + right) / 2, (top + bottom) / 2);
@@ -69,7 +68,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('the opening shows the verdict once the user has made a payment @prove', async ({
+  test('the guided intro shows the verdict once the user has made a payment @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -80,9 +79,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
   });
 
-  test('a rejected payment names the replica, and each availability figure names its side @prove', async ({
-    page,
-  }) => {
+  test('a rejected payment names the replica that refused it @prove', async ({ page }) => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 400).click();
@@ -99,7 +96,6 @@ test.describe('on a 360x640 touch screen', () => {
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
     ).toBeVisible();
     await page.keyboard.press('Escape');
-    // The whole page fits on screen.
     expect((await boxOf(page.locator('.bar'))).bottom).toBeLessThanOrEqual(640);
   });
 
@@ -155,7 +151,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`controls measure 44 px on the first screen and 24 px on the compact phones: ${name} @prove`, async ({
+    test(`controls measure 44 px on the first screen and 24 px in the compact client rows: ${name} @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);
@@ -182,7 +178,7 @@ test.describe('on a 360x640 touch screen', () => {
     });
   }
 
-  test('the selector for a phone’s client is large enough to tap and does not overlap the balance @prove', async ({
+  test('the client dropdown is large enough to tap and does not overlap the balance @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -200,7 +196,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
   });
 
-  test('a toast covers no value label, and disappears by itself @prove', async ({ page }) => {
+  test('a toast covers no replica’s value label on the map @prove', async ({ page }) => {
     const visit = await cutFree(page);
     await on.button(visit, words.bar.undo).click();
     const toast = page.locator('.toast').filter({ hasText: UNDONE });
@@ -214,7 +210,6 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(toast).toHaveCount(0);
     // Move the pointer away: hovering keeps a toast open.
     await page.mouse.move(180, 300);
-    // A toast whose Undo is also in the bar disappears by itself.
     await on.cable(visit, 'airoli', false).focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
@@ -247,7 +242,6 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   const side = page.locator('.side');
   const over = () => side.evaluate((all) => all.scrollHeight - all.clientHeight);
   expect(await over()).toBeLessThan(2);
-  // Panels keep their type hierarchy: heading > body > small print.
   await on.button({ page }, words.bar.more).click();
   const more = on.panel({ page });
   const row = more.locator('.panel-row').first();
@@ -259,7 +253,6 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   expect(title).toBeGreaterThan(text);
   expect(text).toBeGreaterThan(print);
   await page.keyboard.press('Escape');
-  // On a taller screen the map takes more than half of the width.
   await page.setViewportSize({ width: 1440, height: 900 });
   const map = await boxOf(page.locator('.map-stage'));
   expect(map.right - map.left).toBeGreaterThan(720);

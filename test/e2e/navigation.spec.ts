@@ -1,4 +1,3 @@
-/** Tests header navigation: reachability, URLs, document titles, and the browser's Back button. */
 import type { Page } from '@playwright/test';
 import { en as share } from '../../src/i18n/share/en.ts';
 import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
@@ -24,7 +23,6 @@ const startLesson = (page: Page): Promise<void> =>
 const openTrains = (page: Page, language: Language = 'en'): Promise<void> =>
   on.rowOf({ page }, TRAINS[language].name).click();
 
-/** Returns a promise and its resolver, for delaying network requests. */
 function gate() {
   const resolvers: (() => void)[] = [];
   const promise = new Promise<void>((resolve) => resolvers.push(resolve));
@@ -37,7 +35,7 @@ for (const [language, width, height] of [
   ['hi-Latn', 360, 640],
 ] as const) {
   const { navigation: names, bar, buttons } = CATALOGUES[language];
-  /** How to reach each screen. All but the opening start from the playground. */
+  /** How to reach each screen. All but the guided intro start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     'the opening': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
     'the playground': waitForFreePlay,
@@ -62,7 +60,7 @@ for (const [language, width, height] of [
 
   for (const [place, reach] of Object.entries(places)) {
     const prove = language === 'hi' && /opening|gallery|lesson/.test(place) ? '' : ' @prove';
-    test(`India, Systems and Learn are one press away from ${place}, ${language} at ${width} px${prove}`, async ({
+    test(`the India map, case studies and lessons are one press away from ${place}, ${language} at ${width} px${prove}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -93,7 +91,7 @@ for (const [language, width, height] of [
   }
 }
 
-test('each destination survives a reload, and Back and Forward go one step, under a sub-path @prove', async ({
+test('reload, Back and Forward work for every page when hosted under a sub-path @prove', async ({
   page,
 }) => {
   const { server, url } = await serveUnderSubPath();
@@ -129,7 +127,7 @@ test('each destination survives a reload, and Back and Forward go one step, unde
   }
 });
 
-test('Back returns from a system to the gallery, and from India to the opening', async ({
+test('Back returns from a case study to the gallery, and from India to the guided intro', async ({
   page,
 }) => {
   await page.goto('./');
@@ -147,9 +145,7 @@ test('Back returns from a system to the gallery, and from India to the opening',
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
 });
 
-test('Back in a lesson goes to the previous step, even after a reload, and finally to Learn', async ({
-  page,
-}) => {
+test('Back in a lesson goes to the previous step, even after a reload', async ({ page }) => {
   await page.goto('./?learn');
   await startLesson(page);
   const step = (n: number) => expect(page).toHaveTitle(new RegExp(`\\(${n}\\) · Learn`));
@@ -170,9 +166,7 @@ test('Back in a lesson goes to the previous step, even after a reload, and final
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('switching maps keeps the mode and traffic, and Back restores the previous run’s interventions', async ({
-  page,
-}) => {
+test('switching maps keeps the mode and traffic level', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await page.goto(`./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await waitForFreePlay(page);
@@ -186,7 +180,7 @@ test('switching maps keeps the mode and traffic, and Back restores the previous 
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('gallery cards show maps and values before any preview runs, and include the scripted partitions', async ({
+test('gallery cards show their maps and values before any preview has been simulated', async ({
   page,
 }) => {
   await page.goto('./?playground');
@@ -208,7 +202,7 @@ test('gallery cards show maps and values before any preview runs, and include th
   }
 });
 
-test('opening More does not move the timeline', async ({ page }) => {
+test('opening the More menu does not move the timeline', async ({ page }) => {
   await page.goto('./?playground');
   const line = page.locator('.time-edge');
   await expect(line).toBeVisible();

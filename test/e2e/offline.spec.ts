@@ -9,7 +9,6 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 
 test.use({ serviceWorkers: 'allow' });
 
-/** Serves the built page on a server that the test can stop. */
 async function served(): Promise<{ address: string; close: () => Promise<void> }> {
   const server = await preview({
     root,

@@ -1,4 +1,3 @@
-/** Tests dropping, holding and duplicating a single message, and the placement of map menus. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
@@ -18,7 +17,6 @@ async function paying(page: Page): Promise<void> {
   await openRun(page, run, PAID_AT + 12_000);
 }
 
-/** Asserts that the shared link has these message interventions and replays identically in Node and the page. */
 async function expectReplay(page: Page, actions: readonly string[]): Promise<void> {
   const { fragment, link } = await readShareLink(page);
   const acts = link.run.interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
@@ -47,7 +45,7 @@ for (const way of ['mouse', 'finger'] as const) {
     page,
   }) => {
     await paying(page);
-    // A toast avoids value labels, but may cover a message or, on a phone, the header.
+    // Close the toast, which may cover a message on the map or, on a small screen, the header.
     const dismiss = async (): Promise<void> => {
       const close = page.locator('.toast').getByRole('button', { name: words.buttons.dismiss });
       if (await close.isVisible()) await (way === 'mouse' ? close.click() : close.tap());
@@ -107,7 +105,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('side by side, dropping a message applies to all systems, and one without that message says so @prove', async ({
+test('in a comparison, dropping a message applies to every run that has that message @prove', async ({
   page,
 }) => {
   await paying(page);

@@ -1,4 +1,3 @@
-/** Plays the opening in the built app by mouse, touch and keyboard, animated and with reduced motion. */
 import type { Page } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { OPENING_LEADER } from '../../src/store/run/first-run.ts';
@@ -15,10 +14,8 @@ import { draw, expectInsideMap, finger, lineAcross, mouse } from './steps/stroke
 import { expect, test } from './steps/test.ts';
 
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
-/** With PROVE=1, test every input method in every language; otherwise a subset. */
 const EVERY = Boolean(process.env['PROVE']);
 
-/** Plays the opening by mouse: a stroke, Asha's Pay button, the mode selector, then the bar's button. */
 const byMouse = (visit: Visit): OpeningActions => ({
   cut: async () => draw(mouse(visit.page), await lineAcross(visit.page, ISLAND)),
   pay: () => on.payButton(visit, 'asha', 400).click(),
@@ -28,7 +25,6 @@ const byMouse = (visit: Visit): OpeningActions => ({
   next: null,
 });
 
-/** Plays the opening by touch: a stroke, then only the bar's button. */
 const byTouch = (visit: Visit): OpeningActions => {
   const { page, words } = visit;
   const bar = page.locator('footer');
@@ -55,7 +51,7 @@ const byKeyboard = ({ page }: Visit): OpeningActions => {
 /** Replaces the non-breaking spaces that the page puts before amounts, to compare with the catalogue. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-/** Adds pressing Next: with reduced motion, the opening never advances by itself. */
+/** Adds a `next` action that presses Next, because with reduced motion the guided intro never advances by itself. */
 const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   ...actions,
   next: async (unless) => {
@@ -78,20 +74,20 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   },
 });
 
-test.describe('the opening, animated', () => {
-  test('plays to the end card by mouse @prove', async ({ page }) => {
+test.describe('the guided intro, animated', () => {
+  test('plays to the closing screen by mouse @prove', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
   });
 
-  test('plays to the end card by touch, in Hinglish @touch-only @prove', async ({ page }) => {
+  test('plays to the closing screen by touch, in Hinglish @touch-only @prove', async ({ page }) => {
     const visit = await on.visit(page, 'hi-Latn');
     await playOpening(visit, byTouch(visit));
   });
 
   // Only with PROVE=1: the reduced-motion tests below press the same keys.
   if (EVERY)
-    test('plays to the end card with the Enter key alone, in Hindi', async ({ page }) => {
+    test('plays to the closing screen with the Enter key alone, in Hindi', async ({ page }) => {
       const visit = await on.visit(page, 'hi');
       // Blur the language button, which would otherwise consume Enter.
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
@@ -101,7 +97,7 @@ test.describe('the opening, animated', () => {
 
 for (const { id, name } of LANGUAGE_CHOICES) {
   if (EVERY)
-    test(`with reduced motion, the opening plays to its end by mouse: ${name}`, async ({
+    test(`with reduced motion, the guided intro plays to its end by mouse: ${name}`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -110,7 +106,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi-Latn')
-    test(`with reduced motion, the opening plays to its end by keyboard: ${name} @prove`, async ({
+    test(`with reduced motion, the guided intro plays to its end by keyboard: ${name} @prove`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -138,7 +134,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi')
-    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only @prove`, async ({
+    test(`with reduced motion, the guided intro plays to its end by touch: ${name} @touch-only @prove`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -147,7 +143,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 }
 
-test('with reduced motion, every press of Next in the opening shows a new caption', async ({
+test('with reduced motion, every press of Next in the guided intro shows a new caption', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -196,7 +192,6 @@ for (const viewport of [
 }
 
 test.describe('input on the static first frame, before the script loads', () => {
-  /** Opens the page with its main script delayed until `letScriptCome` is called. */
   async function beforeScript(page: Page): Promise<{ visit: Visit; letScriptCome: () => void }> {
     let letScriptCome = (): void => undefined;
     const gate = new Promise<void>((resolve) => (letScriptCome = resolve));
@@ -240,7 +235,7 @@ test.describe('input on the static first frame, before the script loads', () => 
 test.describe('the language menu on a phone', () => {
   const open = (page: Page) => page.locator('details[open]');
 
-  test('closes on a selection, on Escape and on a stroke across the map @touch-only @prove', async ({
+  test('closes on a selection, on Escape and on a drag across the map @touch-only @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);

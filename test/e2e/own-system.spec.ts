@@ -1,4 +1,3 @@
-/** The manual's example of a system file: dropped on the page, and opened again from its link. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from './steps/test.ts';
 
@@ -8,7 +7,9 @@ const FILE = readFileSync(
 );
 const LABEL = '<b>Refused</b>';
 
-test('a system file opens with its own text, also under a built-in name', async ({ page }) => {
+test('a dropped case study file shows its own text, even if it has a built-in case study’s name', async ({
+  page,
+}) => {
   await page.goto('./?playground');
   await expect(page.getByRole('radio', { name: /^CP/ })).toBeVisible();
   const text = FILE.replace('"cricket"', '"trains"').replace('Reads refused', LABEL);

@@ -1,4 +1,3 @@
-/** Tests inter-bank payments in a browser: one payment by touch, and a run with many clients. */
 import { en as says } from '../../src/i18n/flows/en.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';

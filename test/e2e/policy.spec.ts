@@ -1,4 +1,3 @@
-/** Checks that the Content Security Policy blocks and reports injected scripts, styles and requests. */
 import type { Page, Worker } from '@playwright/test';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -6,7 +5,6 @@ import { expect, unguarded as test, watchPolicy } from './steps/test.ts';
 
 const TEXT_AS_CODE = 'require-trusted-types-for';
 
-/** Injection attempts, each with the CSP directive that must block it. */
 const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[] = [
   [
     TEXT_AS_CODE,
@@ -81,14 +79,12 @@ test('each injection attempt is blocked by the expected CSP directive', async ({
   expect(await page.evaluate(() => getComputedStyle(document.body).opacity)).toBe('1');
 });
 
-/** Opens the page and returns its simulation worker. */
 async function engineOf(page: Page, address: string): Promise<Worker> {
   const opened = page.waitForEvent('worker');
   await on.visit(page, 'en', address);
   return opened;
 }
 
-/** Tries `eval` and `fetch` in a worker, and returns each result or error name. */
 const tryEvalAndFetch = (worker: Worker): Promise<readonly unknown[]> =>
   worker.evaluate(
     () =>

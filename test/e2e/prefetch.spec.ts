@@ -1,4 +1,3 @@
-/** Checks that a real worker prefetches the other mode of a busy run, with the same hash as in Node. */
 import { en } from '../../src/i18n/en.ts';
 import type { ToWorker } from '../../src/worker/shared/messages.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';

@@ -1,4 +1,3 @@
-/** Tests presenter view: the page waits for the presenter, and a clicker (PageUp/PageDown) drives it. */
 import type { Locator, Page } from '@playwright/test';
 import { stopsOf } from '../../src/store/lesson/talks.ts';
 import { loadLearn } from '../../src/i18n/catalogues.ts';
@@ -19,7 +18,7 @@ async function boxOf(part: Locator) {
   return { left: box.x, right: box.x + box.width };
 }
 
-test('the opening’s repair step and end card never advance without a key press @prove', async ({
+test('in presenter view, the guided intro’s last steps never advance without a key press @prove', async ({
   page,
 }) => {
   await page.clock.install();
@@ -36,7 +35,7 @@ test('the opening’s repair step and end card never advance without a key press
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
 
-test('presenter view restarts the opening, and a clicker steps forward and back through it @prove', async ({
+test('a presentation remote steps forward and back through the guided intro @prove', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -44,7 +43,7 @@ test('presenter view restarts the opening, and a clicker steps forward and back 
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
-  // Entering presenter view restarts the opening; its end card is an ordinary step.
+  // Entering presenter view restarts the guided intro, whose closing screen is then an ordinary step.
   const stage = page.locator('main.stage');
   await expect(page.getByRole('button', { name: words.buttons.next, exact: true })).toBeVisible();
   await expect(stage).toHaveAttribute('data-beat', 'hello');
@@ -54,18 +53,16 @@ test('presenter view restarts the opening, and a clicker steps forward and back 
   await page.keyboard.press('PageUp');
   await expect(stage).toHaveAttribute('data-beat', 'settled');
   await fastForwardTo(page, 'end');
-  // An extra PageDown on the end card does nothing.
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageUp');
   await expect(stage).toHaveAttribute('data-beat', 'settled');
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.free, exact: true }).click();
   await expect(stage).toHaveAttribute('data-beat', 'free');
-  // The opening's payment results are cleared in free play.
   await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
 });
 
-test('in free play a clicker steps forward and back through events, and B blanks the screen @prove', async ({
+test('in free play, a presentation remote steps forward and back through events @prove', async ({
   page,
 }) => {
   await on.skip(await on.visit(page));
@@ -78,7 +75,6 @@ test('in free play a clicker steps forward and back through events, and B blanks
   const play = page.getByRole('button', { name: words.bar.play, exact: true });
   await page.keyboard.press('w');
   await expect(page.locator('.phone-row .mark-paid')).toBeVisible();
-  // Step back to Ravi's request and forward to its reply; the caption describes each.
   const caption = on.caption({ page });
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(/^Ravi is told/);
@@ -89,13 +85,13 @@ test('in free play a clicker steps forward and back through events, and B blanks
   await expect(play).toBeVisible();
   await page.keyboard.press('b');
   await expect(page.locator('html[data-blanked]')).toHaveCount(1);
-  // Any key unblanks the screen and has no other effect.
   await page.keyboard.press('PageDown');
   await expect(page.locator('html[data-blanked]')).toHaveCount(0);
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // Stepping back to the cut shows a short caption, and the back-to-now banner covers no side's label.
+  // Stepping back to the cut shows a short caption, and the "viewing the past" banner covers no label of a
+  // partition side.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();
@@ -106,14 +102,13 @@ test('in free play a clicker steps forward and back through events, and B blanks
   expect((await boxOf(page.locator('.time-past'))).left).toBeGreaterThan(south.right);
   await page.keyboard.press('r');
   await expect(on.chip({ page }, 'south')).toHaveCount(0);
-  // An accidental repair can be undone from the toast.
   await page.locator('.toast').getByRole('button', { name: words.bar.undo }).click();
   await expect(on.chip({ page }, 'south')).toBeVisible();
   await page.getByRole('button', { name: 'Leave room view' }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(0);
 });
 
-test('a clicker alone drives the 20-minute talk from the definitions to the summary card @prove', async ({
+test('a presentation remote alone drives the 20-minute talk from start to end @prove', async ({
   page,
 }) => {
   test.setTimeout(480_000);
@@ -142,7 +137,8 @@ test('a clicker alone drives the 20-minute talk from the definitions to the summ
     if (asked || gate) await page.keyboard.press('PageDown');
     if (asked) await expect(page.getByText(bet.runSays)).toBeInViewport({ timeout: 60_000 });
     await expect(page.locator('.lesson-on')).not.toHaveText(text.skip, { timeout: 60_000 });
-    // After a gated step, the lesson may advance to the outcome by itself.
+    // After a step that waits for a user action, the lesson may advance by itself, so press only if it is still on
+    // that step.
     const where = await page.locator('.lesson-where').innerText();
     if (where.includes(`· ${index + 1} `)) await page.keyboard.press('PageDown');
   }
@@ -166,7 +162,9 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`from ${name}, PageDown alone reaches the end of the opening @prove`, async ({ page }) => {
+  test(`from ${name}, PageDown alone reaches the end of the guided intro @prove`, async ({
+    page,
+  }) => {
     test.setTimeout(240_000);
     await begin(page);
     const stage = page.locator('main.stage');

@@ -1,4 +1,3 @@
-/** Helpers that build runs in Node, open them in the page by link, and read back the page's state. */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
@@ -40,7 +39,6 @@ export function runOf(mode: Mode, more: Partial<Run> = {}): Run {
   };
 }
 
-/** Simulates a run in Node up to `until`. */
 export function replayed(run: Run, until: Micros): Simulation {
   const simulation = createSimulation(run);
   simulation.runUntil(until);
@@ -72,7 +70,7 @@ interface Shared {
   readonly link: LinkContent;
 }
 
-/** Reads the page's current share link, retrying until it includes the prefix hash. */
+/** Reads the page's current share link, retrying until it includes the hash of the trace up to the playhead. */
 export async function readShareLink(page: Page): Promise<Shared> {
   let found = await offered(page);
   await expect(async () => {
@@ -98,7 +96,6 @@ async function offered(page: Page): Promise<Shared> {
   return { fragment, link: decoded.value };
 }
 
-/** Asserts that "About this run" shows this trace hash. */
 export async function expectHash(page: Page, hash: string): Promise<void> {
   await openMenu({ page });
   await page.getByRole('button', { name: 'About this run' }).click();

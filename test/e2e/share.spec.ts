@@ -1,11 +1,9 @@
-/** Tests exporting the map as SVG or PNG, and embedding the page in another page. */
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { encodeLink } from '../../src/share/link.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
-/** Clicks a button in the share panel and returns the downloaded file. */
 async function saved(page: Page, name: string): Promise<Buffer> {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name }).click();
@@ -119,7 +117,9 @@ test('a title with characters that XML forbids still exports a valid image', asy
   expect((await saved(page, 'Save as PNG')).length).toBeGreaterThan(10_000);
 });
 
-test('an image exported side by side contains the maps of all systems @prove', async ({ page }) => {
+test('an image exported from a comparison contains the maps of all compared runs @prove', async ({
+  page,
+}) => {
   await openRun(page, runOf('ap'), 3_600_000);
   await page.getByRole('button', { name: 'Side by side' }).click();
   await expect(page.locator('.lane .map-stage')).toHaveCount(3);
@@ -133,7 +133,7 @@ test('an image exported side by side contains the maps of all systems @prove', a
   expect(texts.filter((text) => text === 'Vashi')).toHaveLength(3);
 });
 
-test('an embedded page fits any width, has a title and a live region, and links to the full page @prove', async ({
+test('an embedded page fits any width and links to the full page @prove', async ({
   page,
   context,
 }) => {

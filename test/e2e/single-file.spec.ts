@@ -1,4 +1,3 @@
-/** Tests the single-file build opened from disk, which must request no other file. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -25,9 +24,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('in Chromium, the single file runs the opening, another mode and the history checker without requests', async ({
-  page,
-}) => {
+test('in Chromium, the single-file build works without network requests', async ({ page }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   const visit = await on.visit(page, 'en', address);
@@ -68,7 +65,6 @@ async function throughFirefox(): Promise<void> {
     await page.goto(address);
     const shown = (text: string) =>
       page.waitForFunction((wanted) => document.body.innerText.includes(wanted), {}, text);
-    // Enter advances every step of the opening.
     for (const asked of [en.buttons.cutForMe, en.buttons.payAmount({ amount: 400 })]) {
       await shown(asked);
       await page.keyboard.press('Enter');
@@ -77,7 +73,6 @@ async function throughFirefox(): Promise<void> {
     await page.keyboard.press('Enter');
     await shown(en.buttons.repairCables);
     await page.keyboard.press('Enter');
-    // The end card appears only after Next is pressed.
     await shown(en.buttons.next);
     await page.keyboard.press('Enter');
     await shown(en.opening.endNot);
@@ -88,4 +83,4 @@ async function throughFirefox(): Promise<void> {
 
 // Firefox is tested only by `npm run prove`, which installs it.
 if (process.env['PROVE'])
-  test('in Firefox, the single file plays the opening to its end', throughFirefox);
+  test('in Firefox, the single-file build plays the guided intro to its end', throughFirefox);

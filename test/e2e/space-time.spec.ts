@@ -1,4 +1,3 @@
-/** Tests the space-time diagram in the built app, with its worker. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
@@ -17,7 +16,7 @@ const dialog = (page: Page): Locator =>
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 
-test('the diagram explains why a message was sent, seeks to it, and exports a valid trace @touch @prove', async ({
+test('the space-time diagram explains why a selected message was sent @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -32,14 +31,12 @@ test('the diagram explains why a message was sent, seeks to it, and exports a va
   await injectAxe(page);
   expect(await axeViolations(page)).toEqual([]);
 
-  // By keyboard: the first event is selected and announced.
   await steps.focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d\.\d{3}\ss: /);
   await press(page, says.release);
 
-  // By pointer: click an operation's bar on its client's line.
   const bar = dialog(page).locator('.st-operation > rect').last();
   await bar.scrollIntoViewIfNeeded();
   const box = (await bar.boundingBox())!;

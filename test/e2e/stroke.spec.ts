@@ -1,4 +1,3 @@
-/** Tests cutting links with a stroke on the map: what is cut, the preview, and cancelling. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { fibreName, groupName, inGroupName, placeName } from '../../src/i18n/names.ts';
@@ -14,7 +13,6 @@ async function freePlay(page: Page): Promise<Visit> {
   return visit;
 }
 
-/** Asserts that exactly these links are cut. */
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
     await expect(on.cable(visit, id, fibres.includes(id))).toBeVisible();
@@ -28,7 +26,6 @@ async function repairAll(visit: Visit): Promise<void> {
 
 const bubble = ({ page }: Visit) => page.locator('.map-bubble');
 
-/** Makes each named cut with one straight stroke, and checks the preview of its sides while drawing. */
 async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   const { page, words } = visit;
   for (const { id, fibres, groups } of MUMBAI_CUTS) {
@@ -40,13 +37,13 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
           const side = words.map.groupCount({ name: groupName(words, name), count: hosts.length });
           await expect(bubble(visit)).toContainText(side);
         }
-        // The preview tints the sides before any link is cut.
         await expect(page.locator('.map-half .map-tint')).not.toHaveCount(0);
         await expectCut(visit, []);
       });
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
-        // Only on the smallest phone may the count be shortened, to leave room for the side's status.
+        // Only on the smallest screen may the replica count be shortened to "n/5", to leave room for the side's
+        // status.
         const copies = words.map.ofCopies({ copies: hosts.length, of: 5 });
         const chip = on.chip(visit, name);
         if (page.viewportSize()?.width === 360) {
@@ -58,7 +55,9 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   }
 }
 
-test('each named cut can be made with one straight mouse stroke', async ({ page }) => {
+test('each named cut can be made with one straight mouse drag across its links', async ({
+  page,
+}) => {
   await strokeEachNamedCut(await freePlay(page), mouse(page));
 });
 
@@ -66,9 +65,9 @@ for (const viewport of [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
 ]) {
-  test.describe(`strokes at ${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`cutting links by dragging at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport });
-    test('each named cut can be made with one straight touch stroke @touch-only @prove', async ({
+    test('each named cut can be made with one straight swipe across its links @touch-only @prove', async ({
       page,
     }) => {
       await strokeEachNamedCut(await freePlay(page), await finger(page));
@@ -76,7 +75,7 @@ for (const viewport of [
   });
 }
 
-test('a stroke that causes no partition names the link that still joins the sides @prove', async ({
+test('after a cut that causes no partition, the page names the link that still joins the sides @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -89,7 +88,7 @@ test('a stroke that causes no partition names the link that still joins the side
   await expectCut(visit, two);
 });
 
-test('Escape cancels a stroke, and so does retracing it @prove', async ({ page }) => {
+test('Escape cancels a cutting drag, and so does retracing it @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const pen = mouse(page);
@@ -105,7 +104,7 @@ test('Escape cancels a stroke, and so does retracing it @prove', async ({ page }
   await expectCut(visit, MUMBAI_CUTS[0]!.fibres);
 });
 
-test('a second finger cancels a stroke @touch-only', async ({ page }) => {
+test('a second finger cancels a cutting drag @touch-only', async ({ page }) => {
   const visit = await freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const touch = await finger(page);
@@ -117,7 +116,7 @@ test('a second finger cancels a stroke @touch-only', async ({ page }) => {
   await expectCut(visit, []);
 });
 
-test('a closed stroke around a site cuts all its links @prove', async ({ page }) => {
+test('drawing a loop around a site cuts all its links @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {

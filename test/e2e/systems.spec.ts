@@ -1,4 +1,4 @@
-/** Every system in the list, on a laptop and on a phone: each try to its ending, beside the same dashboard. */
+/** Plays every scripted demo of every case study to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
@@ -11,10 +11,10 @@ import { expect, test } from './steps/test.ts';
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
 
-/** The parts of the page: those over the map, and those of the column. */
+/** Selects the overlays on the map, the side column's sections and the bar. */
 const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
 
-/** Each part that covers another, reaches beyond the window, or has text that does not fit it. */
+/** Lists the parts that overlap another, extend beyond the window, or have overflowing text. */
 const overlaps = (page: Page): Promise<string[]> =>
   page.locator(PARTS).evaluateAll((all) => {
     const parts = all
@@ -48,7 +48,7 @@ const overlaps = (page: Page): Promise<string[]> =>
     ]);
   });
 
-/** Ends at the laptop's size. */
+/** Checks the layout at phone and then laptop size, and leaves the viewport at laptop size. */
 async function expectWholePage(page: Page, when: string): Promise<void> {
   for (const size of [PHONE, LAPTOP]) {
     await page.setViewportSize(size);
@@ -60,7 +60,7 @@ async function expectWholePage(page: Page, when: string): Promise<void> {
   }
 }
 
-/** Matches a template, whatever its readings are. */
+/** Builds a pattern that matches the template with any values in its placeholders. */
 const pattern = (template: string): string =>
   template
     .split(/\{[^}]*\}/)
@@ -70,7 +70,7 @@ const pattern = (template: string): string =>
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
-  test(`${scenario.name}: each try reaches its ending, and nothing covers the dashboard`, async ({
+  test(`${scenario.name}: each demo plays to its end without anything covering the dashboard`, async ({
     page,
   }) => {
     test.slow();
@@ -96,7 +96,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
       await start.click();
       await expect(skip).toBeVisible();
       await expect(async () => {
-        // It goes by itself when the try ends.
+        // The Skip button may already be gone: it disappears when the demo ends.
         await skip.evaluateAll((buttons) =>
           buttons.forEach((button) => (button as HTMLElement).click()),
         );
@@ -112,14 +112,14 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
   });
 }
 
-test('a phone reaches the tries by one button, and Back closes their panel @touch', async ({
+test('on a phone, one button opens the demos panel, and Back closes it @touch', async ({
   page,
 }) => {
   const { text } = await import('../../src/engine/systems/trains/text/en.ts');
   await page.setViewportSize(PHONE);
   const fetched = page.waitForResponse(/\/system-panel-[^/]*\.js/);
   await page.goto('./?systems');
-  // What a system needs is fetched while the gallery is read.
+  // A case study's code is prefetched while the gallery is open.
   await fetched;
   await on.rowOf({ page }, text.name).click();
   const opener = on.button({ page }, says.ofSystem(text));

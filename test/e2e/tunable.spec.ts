@@ -1,4 +1,3 @@
-/** Tests tunable mode in the built app: its panel by keyboard and touch, its link, and its counterexample run. */
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';

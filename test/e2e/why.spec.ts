@@ -1,4 +1,3 @@
-/** Tests See why after a partition: its explanation, jumping to the cause on the map, and returning. */
 import type { Locator, Page } from '@playwright/test';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { rupees } from '../../src/i18n/format.ts';
@@ -49,7 +48,6 @@ async function opened(page: Page, run: Run, language: Language): Promise<Visit> 
 const whyButton = (visit: Visit): Locator =>
   on.verdict(visit).or(dashboard(visit)).getByRole('button', { name: visit.words.verdict.seeWhy });
 
-/** Asserts that the map highlights this many links and, if any, the two replicas. */
 async function expectLit(page: Page, cables: number): Promise<void> {
   await expect(page.locator('.moment-cables path')).toHaveCount(cables);
   await expect(page.locator('.moment-ring')).toHaveCount(cables === 0 ? 0 : 2);
@@ -58,7 +56,7 @@ async function expectLit(page: Page, cables: number): Promise<void> {
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   const tag = language === 'hi' ? ['@touch'] : ['@prove'];
   test(
-    `See why names the link, replica and clients, and shows the lost message on the map: ${language}`,
+    `the “See why” panel explains a violation caused by a lost message: ${language}`,
     { tag },
     async ({ page, isMobile }) => {
       const press = (button: Locator): Promise<void> => (isMobile ? button.tap() : button.click());
@@ -83,7 +81,6 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       await expectLit(page, 1);
       await expect(page.locator('.moment-message[data-died]')).toBeVisible();
       await expect(page.locator('.moment-plate')).toContainText(rupees(100));
-      // Playback is paused at a time before the violation.
       await expect(finding(visit)).not.toContainText(violation);
       await expect(on.button(visit, words.bar.play)).toBeVisible();
 
@@ -95,9 +92,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   );
 }
 
-test('jumping to the cause and back works by keyboard, and restores focus @prove', async ({
-  page,
-}) => {
+test('jumping to a violation’s cause and back works by keyboard @prove', async ({ page }) => {
   const visit = await opened(page, runOf('ap'), 'en');
   await whyButton(visit).focus();
   await page.keyboard.press('Enter');
@@ -116,7 +111,7 @@ test('jumping to the cause and back works by keyboard, and restores focus @prove
   await expect(whyButton(visit)).toBeVisible();
 });
 
-test('in the opening, pressing Next after jumping to the cause resumes the opening @touch @prove', async ({
+test('pressing Next after jumping to a violation’s cause resumes the guided intro @touch @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

@@ -10,7 +10,7 @@ import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
-/** A worker, with the time at which it last sent a settled frame of the displayed run. */
+/** A worker, with the time at which it last sent a complete (`settled`) frame of the displayed run. */
 type Watched = Worker & { shownMs?: number };
 
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */
@@ -36,7 +36,7 @@ async function trackWorkers(page: Page): Promise<void> {
 
 /**
  * Terminates the displayed run's worker after `frames` animation frames. Resolves to the milliseconds until
- * another worker sends a settled frame.
+ * another worker sends a complete (`settled`) frame.
  */
 function kill(page: Page, frames: number): Promise<number> {
   return page.evaluate(async (wait) => {
@@ -73,7 +73,6 @@ test('restores playhead, hash and branches after the worker is killed at random 
     // Fixed-seed generator, so the kill times are repeatable.
     state = (state * 48_271) % 0x7fffffff;
     const frames = state % 60;
-    // Every second kill happens during playback.
     const playing = i % 2 === 1;
     await page.getByRole('button', { name: en.bar.play, exact: true }).click();
     if (!playing) await page.getByRole('button', { name: en.bar.pause }).click();

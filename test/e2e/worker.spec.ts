@@ -1,4 +1,3 @@
-/** Checks that a run in Chromium's worker matches Node, whatever the frame rate and after a worker hangs. */
 import type { Page } from '@playwright/test';
 import type { Mode } from '../../src/engine/index.ts';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
@@ -47,7 +46,6 @@ test('the hash matches Node at 30, 60 and 144 Hz, and with jitter on a throttled
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      // Wait until playback passes the last intervention, the repair.
       await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair);
       await page.getByRole('button', { name: 'Pause' }).click();
       const { link } = await readShareLink(page);

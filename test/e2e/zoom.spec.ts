@@ -1,4 +1,3 @@
-/** Tests zooming and panning the map by wheel, pinch and keyboard, and cutting links while zoomed. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { distance, lerpPoint } from '../../src/render/geometry.ts';
@@ -46,7 +45,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('the wheel zooms around the pointer, and a stroke then cuts exactly the expected links @prove', async ({
+test('the wheel zooms around the pointer, and dragging still cuts the right links @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -62,7 +61,6 @@ test('the wheel zooms around the pointer, and a stroke then cuts exactly the exp
   await expect(whole(visit)).toBeVisible();
   expect(await page.evaluate(() => [scrollX, scrollY, visualViewport?.scale])).toEqual([0, 0, 1]);
 
-  // Value labels keep their size and stay next to their sites.
   const board = page.locator('[data-host="andheri"] .map-board-casing');
   const size = await board.boundingBox();
   expect(at.x - size!.x).toBeGreaterThan(0);
@@ -72,7 +70,6 @@ test('the wheel zooms around the pointer, and a stroke then cuts exactly the exp
   await expectInsideMap(page, line);
   await draw(mouse(page), line);
   await expectCut(visit, WEST);
-  // The label of the visible side stays within the map.
   const [side] = MUMBAI_CUTS.find(({ id }) => id === 'western-suburbs')!.groups.filter(
     ({ hosts }) => hosts.includes('andheri'),
   );
@@ -85,12 +82,9 @@ test('the wheel zooms around the pointer, and a stroke then cuts exactly the exp
   await expectCut(visit, WEST);
 });
 
-test('a straight stroke on a zoomed map cuts only the links it crosses @prove', async ({
-  page,
-}) => {
+test('a straight drag on a zoomed map cuts only the links it crosses @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const before = await rendered(page);
-  // Zoom in between Worli and BKC, where the causeway and rail links run.
   const middle = lerpPoint(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
   await page.mouse.move(middle.x, middle.y);
   for (let i = 0; i < 2; i += 1) await page.mouse.wheel(0, -300);
@@ -110,7 +104,7 @@ test('a straight stroke on a zoomed map cuts only the links it crosses @prove', 
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
 });
 
-test('a two-finger gesture zooms and pans the map, and cancels a stroke in progress @touch-only', async ({
+test('a two-finger gesture zooms and pans the map without cutting links @touch-only', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -133,7 +127,6 @@ test('a two-finger gesture zooms and pans the map, and cancels a stroke in progr
   await whole(visit).tap();
   await expect(whole(visit)).toHaveCount(0);
 
-  // Pinching around a site keeps it between the fingers. One finger then draws on the zoomed map.
   const at = before.nodes['bkc']!;
   await touch.down({ x: at.x - 30, y: at.y });
   await touch.second({ x: at.x + 30, y: at.y });
@@ -157,7 +150,6 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   const visit = await freePlay(page);
   const before = await rendered(page);
   const { words } = visit;
-  // Arrow keys do nothing while the map is fully zoomed out.
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('+');
   await page.keyboard.press('+');
@@ -177,7 +169,6 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   await page.keyboard.press('Home');
   await expect(whole(visit)).toHaveCount(0);
 
-  // The map pans to bring a focused link into view.
   for (let i = 0; i < 5; i += 1) await page.keyboard.press('+');
   await expect.poll(() => scale(page, before)).toBeCloseTo(6, 1);
   for (const { id } of MUMBAI_FIBRES) {
@@ -210,7 +201,7 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   await expect(whole(visit)).toHaveCount(0);
 });
 
-test('the opening resets the zoom when it prompts for the cut @prove', async ({ page }) => {
+test('the guided intro resets the zoom when it prompts for the cut @prove', async ({ page }) => {
   const visit = await on.visit(page);
   await expect(on.caption(visit)).toContainText('Asha');
   const stage = page.locator('main.stage');
@@ -221,7 +212,6 @@ test('the opening resets the zoom when it prompts for the cut @prove', async ({ 
   await expect(stage).toHaveAttribute('data-beat', 'cut');
   await expect(whole(visit)).toHaveCount(0);
 
-  // Zooming is still allowed during this step, and the cut works afterwards.
   await page.mouse.wheel(0, -200);
   await expect(whole(visit)).toBeVisible();
   await page.keyboard.press('Home');

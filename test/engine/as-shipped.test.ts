@@ -1,4 +1,3 @@
-/** Tests the `asShipped` setting, which applies the defaults of etcd, Cassandra and Dynamo. */
 import { describe, expect, it, test } from 'vitest';
 import {
   BUILT_IN,
@@ -37,13 +36,12 @@ function writtenOut(scenario: string, mode: Mode): (Run['settings'][number] & { 
   });
 }
 
-/** Returns the scenario with these settings of its main service overridden. */
 const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
   ...base,
   services: { main: { ...base.services['main']!, ...service } },
 });
 
-describe.each(MODES)('asShipped under %s', (mode) => {
+describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode) => {
   it('every upstream default differs from this simulator’s default', () => {
     const settings = writtenOut('mumbai', mode);
     const named = UPSTREAM_DEFAULTS.filter(
@@ -99,7 +97,7 @@ test('asShipped applies the documented defaults of etcd, Cassandra and Dynamo', 
   });
 });
 
-test('hints are delivered at the next interval with Cassandra’s defaults, and on the replica’s return with ours', () => {
+test('with Cassandra’s defaults, hints wait for the next handoff interval', () => {
   // Anti-entropy is off, so only hinted handoff makes the replicas converge.
   const scenario = own({
     mode: 'tunable',
@@ -127,7 +125,7 @@ test('hints are delivered at the next interval with Cassandra’s defaults, and 
 });
 
 describe('asShipped with explicit settings', () => {
-  it('keeps a scenario’s own value and the related settings, and reports it as kept', () => {
+  it('does not override a scenario’s explicit value or the settings related to it', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,
@@ -147,7 +145,7 @@ describe('asShipped with explicit settings', () => {
   it('keeps the user’s read and write levels in tunable mode', () => {
     const settings = [{ path: 'services.main.read', value: 'ALL' }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ read: 'ALL', n: 3 });
-    // W = 4 needs more than the upstream three replicas, so N stays at 5.
+    // W = 4 needs more than Cassandra's default of three replicas, so N stays at 5.
     const four = [{ path: 'services.main.write', value: 4 }];
     expect(shipped({ mode: 'tunable', settings: four })).toMatchObject({ write: 4, n: 5 });
   });

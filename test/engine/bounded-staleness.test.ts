@@ -1,7 +1,3 @@
-/**
- * Tests services that report the age of a read, or reject reads that are too stale. Three replicas, one
- * partitioned.
- */
 import { expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { asOf, createSimulation, parseScenario } from '../../src/engine/index.ts';
@@ -106,7 +102,7 @@ test('clock skew does not change the reported age of a read', () => {
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
-test('the reported age accounts for a write that was read elsewhere, even if its coordinator crashed before saving it', () => {
+test('a read’s reported age accounts for a write whose coordinator crashed before saving it', () => {
   // The write reaches b but never c, and a crashes before its disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },

@@ -1,4 +1,3 @@
-/** Tests each message's recorded cause: the step that sent it, and the event that started its chain. */
 import { expect, test } from 'vitest';
 import {
   beginningOf,
@@ -18,7 +17,6 @@ const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [
   'anti-entropy',
 ];
 
-/** Runs the island-cut scenario for 15 s and returns all its messages in their final state. */
 function messagesOf(mode: Mode) {
   const flights: Flight[] = [];
   const observer: Observer = { clone: () => observer, sent: (flight) => void flights.push(flight) };

@@ -1,4 +1,3 @@
-/** What the online checker retains about retired versions and versions from before a mode switch. */
 import { expect, test } from 'vitest';
 import { RetiredVersions, LONG_AGO, NO_PROOF } from '../../src/engine/checker/retired-versions.ts';
 import { imported } from '../../src/engine/checker/imported.ts';
@@ -9,7 +8,7 @@ import { operationId } from '../../src/engine/model.ts';
 import { asciiHistory } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
-test('recently retired versions keep their evidence; older ones are only known to be retired', () => {
+test('the checker keeps evidence only for recently retired (superseded) versions', () => {
   const retired = new RetiredVersions();
   // Clients 0 and 1 stop after 100 operations; client 2 continues.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
@@ -57,7 +56,7 @@ test('after a mode switch, a pre-switch version is readable until a newer one is
   ).toBe(7);
 });
 
-test('a pre-switch version is admitted once, and versions written after the switch never are', () => {
+test('the checker accepts an unknown version only once, and only if written before the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

@@ -1,4 +1,3 @@
-/** Checks the register checker on recorded, fuzzed and handwritten histories with known verdicts. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { RegisterChecker } from '../../src/engine/checker/register.ts';
@@ -58,7 +57,7 @@ describe('recorded histories', () => {
   if (!existsSync(file)) console.log('skipped: ../shared/histories is absent');
 
   test.runIf(existsSync(file))(
-    'the checker finds the recorded first bad event, or none, in all 500',
+    'the checker finds the recorded first violating event, or none, in all 500 histories',
     () => {
       const histories = readFileSync(file, 'utf8')
         .trim()
@@ -268,7 +267,6 @@ describe('known-bad histories', () => {
     expect(linearizable(eventsFrom(rows.slice(0, -1)))).toBe(true);
     const found = firstViolation(rows)!;
     expect([found.at, found.kind]).toEqual([rows.length - 1, kind]);
-    // The witness names only real operations, and its reads-from edges match the history.
     const events = eventsFrom(rows);
     const saw = ({ from, to }: Violation['edges'][number]): boolean =>
       events.some((one) => one.operation === to && [one.version, one.seen].includes(from));

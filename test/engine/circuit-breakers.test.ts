@@ -1,4 +1,3 @@
-/** A circuit breaker opens after consecutive timeouts, admits one trial call, and closes on a reply. */
 import { expect, test } from 'vitest';
 import {
   NO_BREAKERS,
@@ -40,11 +39,11 @@ test('a half-open breaker admits one trial, reopens on its timeout and closes on
   expect(letsIn(closeBreaker(trying, 'bank'), 101)).toBe(true);
 });
 
-test('a half-open breaker waits for its trial past the pause and ignores earlier calls’ timeouts', () => {
+test('a half-open breaker stays half-open until its own trial request ends', () => {
   const trying = entered(timeouts(3, NO_BREAKERS, 0), ['bank'], 100)!;
   expect(letsIn(trying, 1000)).toBe(false);
   expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
   expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
-  // If the trial ended without calling the bank, another is admitted.
+  // If the trial request ended without calling the bank, another trial is admitted.
   expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
 });

@@ -1,4 +1,3 @@
-/** Checks that violations caused by bad clocks are attributed to skew, and those caused by bugs to the bug. */
 import { describe, expect, test } from 'vitest';
 import type {
   Intervention,

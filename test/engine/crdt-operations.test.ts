@@ -1,4 +1,3 @@
-/** Tests CRDT lists, texts and counters written from three cities: in runs, in links and in each mode. */
 import { expect, test } from 'vitest';
 import {
   ENGINE_REVISION,
@@ -25,7 +24,6 @@ import { read } from '../history-io/history-files.ts';
 import { ms } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
-/** The `merging` scenario reduced to its `shared` service, without workloads or strategies. */
 const friends: Scenario = {
   ...merging,
   strategies: {},
@@ -122,7 +120,7 @@ test('a text removal deletes the characters its client saw, even after an insert
   expect(shown(simulation, 'page')).toEqual(everywhere(['For us: दीये sweets', 'lamps']));
 });
 
-test('CRDT operations round-trip through a link, and invalid ones are rejected with their path', () => {
+test('CRDT operations round-trip through a shared link', () => {
   const acts = [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये, 1' }),
     act(ms(2000), 'kabir', 'page', 'insert', { at: 0, text: '👩‍👩‍👧' }),
@@ -161,7 +159,7 @@ test('CRDT operations round-trip through a link, and invalid ones are rejected w
   );
 });
 
-test('a merging counter converges and loses no update, but goes below zero when each side sells the stock', () => {
+test('a CRDT counter converges but goes below zero when both sides of a partition sell the same stock', () => {
   const scenario: Scenario = {
     ...merging,
     services: { seats: merging.services['seats']! },
@@ -275,7 +273,7 @@ test('validation rejects blind writes to a CRDT, and workloads that write to a l
   expect(parsed.ok ? null : parsed.problem.path).toBe('timeline.0.act.change.kind');
 });
 
-test('each data type accepts only its own joins and units', () => {
+test('each data type accepts only the merge rules and units that apply to it', () => {
   const refusal = (keys: object): readonly (string | undefined)[] | null => {
     const seats = { ...merging.services['seats']!, initial: { seats: 0 }, keys: { seats: keys } };
     const parsed = parseScenario({ ...merging, services: { ...merging.services, seats } });

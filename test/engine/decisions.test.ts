@@ -1,4 +1,3 @@
-/** Tests timeline entries and lists as setting targets, the max-register join, and the `writesTime` workload. */
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../src/cli/simulate.ts';
 import { simulateRun } from '../../src/cli/report.ts';
@@ -81,7 +80,7 @@ describe('a timeline entry with an id', () => {
     expect(await hash(runOf(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('voids the guarantee of a strategy that switches it off, if a setting switches it back on', () => {
+  test('a strategy that switches the entry off loses its guarantee if a setting switches it back on', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -119,7 +118,7 @@ describe('a list as a setting value', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('sets the Raft voters in a strategy, which decides the available side and keeps the guarantee', () => {
+  test('lets a strategy set the Raft voters, and so which side of a partition stays available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -137,7 +136,7 @@ describe('a list as a setting value', () => {
     expect(scenario).toEqual(voting(['a']));
   });
 
-  test('has its items validated, normalised and renamed', () => {
+  test('has its host names validated, normalised and renamed like any others', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
@@ -154,7 +153,7 @@ describe('a list as a setting value', () => {
   });
 });
 
-describe('join: greatest', () => {
+describe('the merge rule `join: greatest`', () => {
   const GREATEST = { [`${KEYS}.join`]: 'greatest' };
   const apart: Scenario = {
     ...board,
@@ -181,7 +180,7 @@ describe('join: greatest', () => {
     expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
   });
 
-  test('is rejected for a key that is not a board', () => {
+  test('is rejected for a key whose data type is not `board`', () => {
     expect(problemOf(board, { ...GREATEST, [`${KEYS}.kind`]: 'wallet' })).toMatchObject({
       path: `${KEYS}.join`,
     });

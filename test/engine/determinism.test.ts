@@ -1,4 +1,3 @@
-/** Checks that runs are deterministic, and that every mode sees the same random draws. */
 import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
@@ -82,7 +81,6 @@ test('every mode gets the same random draws and the same client requests', () =>
     const simulation = createSimulation(crowd(mode, 9), {
       recorder: ({ purpose, key, value }: RecordedDraw) => {
         const name = `${purpose} ${key.join()}`;
-        // Drawing the same key again must give the same value.
         expect(drawn.get(name) ?? value).toBe(value);
         drawn.set(name, value);
       },

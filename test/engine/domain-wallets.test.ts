@@ -1,4 +1,3 @@
-/** Wallet and stock invariants: no double booking, no overselling, no negative balance. */
 import { describe, expect, test } from 'vitest';
 import { judgeDomain } from '../../src/engine/checker/domain/judge.ts';
 import { imported } from '../../src/engine/checker/imported.ts';
@@ -55,7 +54,7 @@ describe('a wallet of Rs 100', () => {
       [i + 1, 'ok'],
     ]);
 
-  test('overselling blames the fewest earlier sales that, with the last, exceed the stock', () => {
+  test('an overselling report blames the fewest earlier sales needed to exceed the stock', () => {
     const { overselling } = judgedAfter(...sold(60, 10, 40));
     expect(overselling!.first).toMatchObject({ at: 2, found: 110, expected: 100, blame: [0, 1] });
     const more = judgedAfter(...sold(10, 5, 60, 40)).overselling;
@@ -81,7 +80,6 @@ describe('a wallet of Rs 100', () => {
 });
 
 describe('wallet invariants in a simulated run', () => {
-  /** Partitions the island, then Asha and Ravi each pay from the same Rs 600 wallet. */
   const paid = (mode: 'cp' | 'ap', ...amounts: readonly [number, number]): Simulation =>
     simulated(
       runOf({

@@ -1,4 +1,3 @@
-/** A draft's strategies stay selectable and keep their effect after any rename or removal. */
 import { expect, test } from 'vitest';
 import { builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario, Setting } from '../../src/engine/index.ts';
@@ -19,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose strategies use an id in every path or value position that can hold one. */
+/** A scenario whose strategies (named sets of settings) mention an id in every position that can hold one. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -76,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  '%s: renaming and applying a strategy commute',
+  '%s: renaming an id gives the same result before or after applying a strategy',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))
@@ -85,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key renamed out of its group gets its own copy of the group’s strategy settings', () => {
+test('a key renamed so that it no longer matches its prefix keeps the strategy settings for that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -119,7 +118,6 @@ test('removing an item drops its strategy settings, and any strategy left empty'
     expect(Object.keys(draft.strategies!)).toEqual(names);
     for (const name of names) chosen(draft, name);
   }
-  // Invariants no longer list the removed strategy in `promisedIn`.
   const other = { ...trains.services['boards']!, initial: { wallet: 600 }, keys: {} };
   const two = { ...trains, services: { ...trains.services, other } };
   const bare = withoutService(two, 'boards');
@@ -151,10 +149,8 @@ test('strategy paths with list indexes follow their item when the list changes',
   const [first, ...acts] = draft.timeline;
   expect(paths({ ...draft, timeline: acts })[1]).toBe(`timeline.${act - 1}.at`);
   expect(paths({ ...draft, timeline: [...acts, first!] })[1]).toBe(`timeline.${act - 1}.at`);
-  // An item edited in place keeps its index.
   const later = draft.timeline.map((each, at) => (at === act ? { ...each, at: 41_000_000 } : each));
   expect(paths({ ...draft, timeline: later })).toEqual(own);
-  // Settings for a removed item are dropped.
   expect(paths({ ...draft, timeline: draft.timeline.toSpliced(act, 1) })).toEqual([own[0], own[2]]);
   expect(paths(removeEntity(draft, 'client', 'kabir'))).toEqual(own.slice(1));
   const hosts = ['mumbai-1', 'bengaluru-1'];

@@ -1,4 +1,3 @@
-/** Checks backward compatibility: no value that a release of the engine exported may be removed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as engine from '../../src/engine/index.ts';
@@ -20,7 +19,7 @@ test.each(Object.entries(RELEASED))(
   },
 );
 
-test('decide pays out of a balance, and declines an overdraft', () => {
+test('decide deducts a payment from the balance, and declines an overdraft', () => {
   expect(engine.decide({ kind: 'pay', amount: 70 }, 70)).toBe(0);
   expect(engine.decide({ kind: 'pay', amount: 71 }, 70)).toBeNull();
   expect(engine.decide({ kind: 'add', amount: -5 }, null)).toBe(-5);

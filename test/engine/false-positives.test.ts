@@ -1,4 +1,3 @@
-/** Checks that the measures report no false positives for correct systems in unusual setups. */
 import { expect, test } from 'vitest';
 import { createSimulation, modelReportOfRun } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -22,7 +21,6 @@ test('sequential overwrites are not reported as lost writes when there are fewer
               kind: 'open-loop',
               gapMin: ms(2000),
               gapMax: ms(2000),
-              // The clients write one second apart.
               start: ms(1000 * (i + 1)),
               keys: ['wallet'],
               readShare: 0.3,
@@ -54,7 +52,7 @@ test('a client that cannot reach its replica does not count against an AP system
     expect(counts).toEqual({ answered: 3, closed: 3 });
 });
 
-test('random bug-free runs ending at any time are never blamed on a bug or on a fault that did not occur', () => {
+test('in random bug-free runs, a violation is attributed only to faults that really occurred', () => {
   for (let seed = 1; seed <= 40; seed++) {
     const run = drawRun(seed, { ...DEFAULT_PROFILE, switches: 0 });
     const { scenario } = run;

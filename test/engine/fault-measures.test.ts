@@ -1,4 +1,3 @@
-/** Tests the measures under blocks, holds, pauses and clock skew, on whole runs of the `mumbai` scenario. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
@@ -26,14 +25,12 @@ const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Interve
   at: ms * MS,
   pairs: list,
 });
-/** Returns the directed pairs between `host` and every other host, in both directions. */
 const allOf = (host: string): [string, string][] =>
   HOSTS.filter((other) => other !== host).flatMap((other): [string, string][] => [
     [host, other],
     [other, host],
   ]);
 
-/** Runs under AP with read repair off, and anti-entropy off unless `antiEntropyMs` is given. */
 function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): Simulation {
   const simulation = createSimulation({
     scenario: 'mumbai',
@@ -50,7 +47,6 @@ function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): 
   return simulation;
 }
 
-/** Asserts that the run has exactly one violation, and returns its cause. */
 function causeOf(simulation: Simulation): unknown {
   const { violations } = simulation.measures();
   expect(violations).toHaveLength(1);
@@ -81,7 +77,7 @@ test('block: a stale read is attributed to the block even if no write was sent t
   });
 });
 
-test('hold: a stale read is attributed to the held message, and reads are fresh after the release', () => {
+test('hold: a stale read is attributed to the held message', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -146,7 +142,8 @@ test('a request to a paused replica counts toward neither total nor sticky avail
     4000,
   );
   const one = { answered: 1, closed: 1 };
-  // The request was received after the resume, but Asha's replica was not live when she sent it.
+  // The request arrived after the replica resumed, but the replica was paused when Asha sent it, so it does not
+  // count for sticky availability.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 
@@ -180,7 +177,7 @@ test('a paused replica is excluded from agreement, and catches up when it resume
   expect(resumed.held(ANDHERI, 'wallet')?.data).toBe(500);
 });
 
-test('a moved client uses its new host across a partition, and each request counts for the site it came from', () => {
+test('a client moved across a partition uses its new host', () => {
   const simulation = play(
     [
       { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
@@ -201,6 +198,6 @@ test('a moved client uses its new host across a partition, and each request coun
     { answered: 2, closed: 2 },
     { answered: 1, closed: 1 },
   ]);
-  // Her original replica never received the payment she made in Andheri.
+  // Asha's original replica never received the payment that she made in Andheri.
   expect(home!.seen?.data).toBe(600);
 });

@@ -1,4 +1,3 @@
-/** Tests interventions on whole runs: recording, rejection, replay, cloning and random draws. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { SECOND } from './runs.ts';
@@ -16,7 +15,6 @@ const FORK_EVERY = process.env['PROVE'] ? 377_777 : 1_133_331;
 const FIBRES = MUMBAI_FIBRES.map(({ id }) => id);
 const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 
-/** A timeline with many kinds of fault, most of them later reversed. */
 const MIXED_FAULTS: readonly Intervention[] = [
   { kind: 'block', at: 2 * SECOND, pairs: [['bkc', 'worli']] },
   { kind: 'skew', at: 2.5 * SECOND, host: 'andheri', offset: -3 * SECOND },
@@ -271,7 +269,7 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ kind: fc.constant('heal' as const), at, fibres: someFibres }),
 );
 
-test('with random faults, a clone and a link replay give the same hash, and every message is accounted for', () => {
+test('a run with random faults has the same hash when cloned or replayed from its link', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...MODES),

@@ -1,4 +1,3 @@
-/** Tests what `simulate` reports beyond the verdict: money, which guarantees apply, and skipped requests. */
 import { describe, expect, test } from 'vitest';
 import { casesOf, evaluate } from '../../src/engine/internal.ts';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
@@ -15,7 +14,6 @@ const [KABIR, DIVYA, MEERA] = ['bank-delhi:kabir', 'bank-bengaluru:divya', 'bank
 const sends = (at: number, from: string, to: string, amount: number): Intervention =>
   changes(at, from.split(':')[1]!, { kind: 'act', name: 'pay-to', fields: { to, amount } }, from);
 const machines = (bank: string): string[] => [1, 2, 3].map((n) => `bank-${bank}-${n}`);
-/** Blocks or unblocks messages from this bank to the payment switch. */
 const bankToSwitch = (kind: 'block' | 'unblock', at: number, bank: string): Intervention => ({
   kind,
   at: ms(at),
@@ -53,7 +51,8 @@ describe('money conservation', () => {
   test('a debit for a payment that has already failed counts as lost money, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Hold the first leader's debit until the next leader has reversed the payment.
+    // Hold back the debit sent by the payment switch's first leader until the next leader has reversed the
+    // payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',

@@ -1,8 +1,7 @@
-/** What the page shows of flows, against the audit of the same run. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 
-test('in a retry storm the counts are the audit’s, and status checks far outnumber payments', () => {
+test('in a retry storm, the displayed payment counts match the engine’s own tally', () => {
   const simulation = createSimulation(
     {
       scenario: 'upi-evening',

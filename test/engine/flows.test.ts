@@ -1,4 +1,3 @@
-/** Tests flows that a scenario defines as tables: their behaviour under a partition, and their validation. */
 import { describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
 import { paymentsOf } from '../../src/engine/datatypes/flow/record.ts';
@@ -29,7 +28,10 @@ const bank = (host: string, key: string): ServiceSettings => ({
   raft,
 });
 
-/** Builds a scenario with the flow service and Asha's bank on host a, and Ravi's bank on host b. */
+/**
+ * Builds a scenario with the service that coordinates payments and Asha's bank on host a, and Ravi's bank on host
+ * b.
+ */
 function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scenario {
   const services: Scenario['services'] = {
     shop: {
@@ -111,7 +113,7 @@ function outbox(sending: FlowStage = {}, stages: FlowTable['stages'] = {}): Flow
   };
 }
 
-describe('flows while the payee’s bank is partitioned', () => {
+describe('multi-step payments while the payee’s bank is partitioned', () => {
   const dualWrite = outbox(
     { timeout: ms(800), onTimeout: 'abandoned' },
     { abandoned: { reply: 'ok' } },
@@ -126,7 +128,7 @@ describe('flows while the payee’s bank is partitioned', () => {
     });
   });
 
-  test('a dual write acknowledges the same payments but loses money, and only under the partition', () => {
+  test('a dual write acknowledges payments but loses money', () => {
     expect(played(shop(own(dualWrite), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'abandoned', 'abandoned'],
@@ -159,7 +161,7 @@ describe('flows while the payee’s bank is partitioned', () => {
   });
 });
 
-test('the money invariant catches a table that refunds after a timeout without cancelling the credit', () => {
+test('the money invariant catches a saga that refunds after a timeout without cancelling the credit', () => {
   const wrong = outbox({ timeout: ms(800), onTimeout: 'refunding' });
   expect(played(shop(own(wrong), [...PAYMENTS, ...REPLIES_LOST]))).toMatchObject({
     balances: [900, 1600],
@@ -169,7 +171,7 @@ test('the money invariant catches a table that refunds after a timeout without c
 });
 
 test.each(['payments', 'saga', 'two-phase'] as const)(
-  'the built-in %s kind runs identically to its table given in the scenario',
+  'the built-in %s transaction runs the same as a copy of its definition in the scenario',
   (kind) => {
     const timeline = [...PAYMENTS, ...CUT];
     expect(played(shop(own(KINDS[kind].flow!), timeline)).hash).toBe(
@@ -178,13 +180,13 @@ test.each(['payments', 'saga', 'two-phase'] as const)(
   },
 );
 
-test('the built-in flow tables pass the same validation as user-defined ones', () => {
-  const { UPI, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS } = named;
-  for (const table of [UPI, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS])
+test('the built-in transaction definitions (`FlowTable`) pass the same validation as user-defined ones', () => {
+  const { UPI_FLOW, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS } = named;
+  for (const table of [UPI_FLOW, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS])
     expect(checkFlow(table, '')).toBeNull();
 });
 
-describe('a checkout flow that reserves an item from a ledger, then charges for it', () => {
+describe('a checkout saga that reserves an item from a ledger, then charges for it', () => {
   const item = { service: 'stock', key: 'phones' };
   const checkout: FlowTable = {
     request: 'pay',
@@ -227,13 +229,13 @@ describe('a checkout flow that reserves an item from a ledger, then charges for 
     },
   );
 
-  test('is rejected if the ledger has a limit, which the flow would bypass', () => {
+  test('is rejected if the ledger has a spending limit, which the saga would bypass', () => {
     expect(parseScenario(shop(own(checkout), [], store('ap', { limit: 1 })))).toMatchObject({
       problem: { kind: 'not-served', path: `${FLOW}.calls.reserve` },
     });
   });
 
-  test('an undo cancels its take, whether it arrives first or the two are merged', () => {
+  test('an undo cancels the withdrawal that it targets, even if the undo arrives first', () => {
     const { initial, change, join } = KINDS.ledger;
     const take = { kind: 'act', name: 'take', fields: { amount: 1 } } as const;
     const undone = change(
@@ -247,7 +249,7 @@ describe('a checkout flow that reserves an item from a ledger, then charges for 
   });
 });
 
-describe('an invalid flow table is rejected with its path and problem kind', () => {
+describe('an invalid transaction definition (`FlowTable`) is rejected with the path and kind of the error', () => {
   function problemOf(path: string, value: unknown) {
     const scenario = shop(own(outbox()));
     assign(scenario, `${FLOW}.${path}`, value as string);
@@ -285,7 +287,7 @@ describe('an invalid flow table is rejected with its path and problem kind', () 
     expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
   });
 
-  test('a table is required for the flow kind and forbidden for other kinds', () => {
+  test('a transaction definition is required for keys of kind `flow` and forbidden for others', () => {
     for (const keys of [{ kind: 'flow' }, { kind: 'saga', flow: outbox() }] as const)
       expect(parseScenario(shop(keys))).toMatchObject({ problem: { path: FLOW } });
   });

@@ -1,4 +1,3 @@
-/** Tests how each named cut of the `india` scenario affects routing, availability and replica state. */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -36,7 +35,6 @@ const levels = (level: string): Run['settings'] => [
   { path: 'services.main.write', value: level },
 ];
 
-/** Returns the travel time and route of each message now in flight between two hosts. */
 function between(
   simulation: Simulation,
   from: string,
@@ -90,7 +88,7 @@ describe('with Delhi partitioned', () => {
   const settled = ({ history }: Simulation): readonly OperationRecord[] =>
     history.filter(({ invokedAt, finishedAt }) => invokedAt > 11 * SECOND && finishedAt > 0);
 
-  test('QUORUM succeeds in Mumbai and Bengaluru, and fails in Delhi with three of the five replicas needed', () => {
+  test('QUORUM succeeds in Mumbai and Bengaluru, and fails in Delhi', () => {
     const after = settled(played(run('tunable', 'delhi-off', { settings: levels('QUORUM') })));
     for (const record of after) {
       const refused = placeOf(record) === 'delhi';

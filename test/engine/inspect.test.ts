@@ -1,4 +1,3 @@
-/** Checks that replica inspections, and event-log lines built from single notes, match the run's state. */
 import { expect, test } from 'vitest';
 import { createSimulation, lineOfNote } from '../../src/engine/index.ts';
 import type { DynamoInspection, Mode, RaftInspection, Simulation } from '../../src/engine/index.ts';
@@ -56,7 +55,7 @@ test('inspecting a long Raft log returns only the newest 48 entries', () => {
   expect(entries.at(-1)!.index).toBe(lastIndex);
 });
 
-test('inspection lists votes only for a candidate: its own, and fewer than a majority', () => {
+test('inspecting a replica lists the votes it has received only while it is a candidate', () => {
   const simulation = createSimulation(runOf({ scenario: 'mumbai-island-cut', mode: 'cp' }));
   const counts = new Set<number>();
   while (simulation.now < 2_000_000) {
@@ -86,7 +85,7 @@ test('inspecting a Dynamo replica lists its versions and its hints for suspected
   }
 });
 
-test('suspected replicas are listed in slot order, not in the order they went silent', () => {
+test('suspected replicas are listed by index, not in the order they went silent', () => {
   const nodes = bareDynamo.cluster(3);
   bareDynamo.run(nodes, 1_000_000, bareDynamo.groups([0, 1], [2]));
   bareDynamo.run(nodes, 1_000_000, bareDynamo.groups([0], [1], [2]));
@@ -106,7 +105,7 @@ test('inspecting a crashed replica returns undefined', () => {
 });
 
 test.each<Mode>(['cp', 'ap'])(
-  'under %s, the line built from a single note matches its line in the event log',
+  'under %s, a protocol event formatted alone matches its line in the event log',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
     const simulation = createSimulation(run, { notes: true });

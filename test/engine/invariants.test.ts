@@ -1,4 +1,3 @@
-/** Tests counting the breaches of a scenario's invariants. */
 import { expect, test } from 'vitest';
 import { breaches } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
@@ -21,7 +20,7 @@ test('Raft breaches no invariant during a partition or after its repair', () => 
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('Dynamo double-spends under a partition, and divergence is a breach only once the run is quiet', () => {
+test('Dynamo double-spends under a partition, before divergence counts as a breach', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

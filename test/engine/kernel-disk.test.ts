@@ -1,4 +1,3 @@
-/** `persistMeanwhile`: writes that do not delay outputs and raise a `synced` input when durable. */
 import { expect, test } from 'vitest';
 import { at, crash, idle, lines, record, restart } from '../property/kernel-harness.ts';
 import type { ReplicaScript } from '../property/kernel-harness.ts';

@@ -1,4 +1,3 @@
-/** Checks the invariant that replicas which have merged the same changes show the same value. */
 import { expect, test } from 'vitest';
 import type { ReplicaView } from '../../src/engine/kernel/ports.ts';
 import { CrdtConsistencyMeter } from '../../src/engine/measure/crdt-consistency.ts';
@@ -13,7 +12,6 @@ const world = {
   slots: [{ service: 0 }, { service: 0 }],
 } as unknown as World;
 
-/** Returns a fake replica that has merged the changes in `merged` and holds `data`. */
 function fakeReplica(merged: VersionVector, data: number): ReplicaView {
   const value = { id: 1, data, mark: mergeHashOf(merged) };
   const protocol = {
@@ -40,7 +38,7 @@ function collidingVectors(): readonly [VersionVector, VersionVector] {
   }
 }
 
-test('replicas with different values are flagged only if their version vectors are equal, not on a hash collision', () => {
+test('two different values are not reported as a conflict just because their version vectors’ hashes collide', () => {
   const [one, other] = collidingVectors();
   expect(mergeHashOf(one)).toBe(mergeHashOf(other));
   expect(unlike(fakeReplica(one, 5), fakeReplica(other, 6))).toBeNull();

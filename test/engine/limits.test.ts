@@ -1,6 +1,6 @@
 /**
- * A request that hits a system limit fails and names the limit. Only insufficient funds count as a valid reply
- * (declined).
+ * A request that hits a configured limit fails and names the limit. Only a request refused for insufficient funds
+ * counts as answered (`declined`).
  */
 import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
@@ -22,7 +22,7 @@ const act = (name: string, fields: Record<string, string | number>): Change => (
   fields,
 });
 
-test('a payment beyond the partition limit fails and costs availability; one beyond the balance is declined', () => {
+test('a payment above the spending limit for partitions fails and counts against availability', () => {
   const { answers, report } = reported(merged({ kind: 'ledger', limit: 250 }), [
     isolation('block', 500, 'north'),
     pays(1000, 'north', 200),
@@ -36,7 +36,7 @@ test('a payment beyond the partition limit fails and costs availability; one bey
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a single payment above the partition limit fails even without a partition', () => {
+test('a single payment above the spending limit for partitions fails even without a partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
@@ -84,7 +84,7 @@ describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares'
 );
 
 test.each([{}, { join: 'last-writer' as const }])(
-  'the shares kind is rejected unless its join is merge',
+  'the `shares` data type is rejected unless its `join` is `merge`',
   (join) => {
     expect(parseScenario(triangle({ keys: { stock: { kind: 'shares', ...join } } }))).toMatchObject(
       {
@@ -95,7 +95,7 @@ test.each([{}, { join: 'last-writer' as const }])(
 );
 
 test.each(['ap', 'cp'] as const)(
-  'a write to a full text fails and reports the size limit under %s',
+  'a write to a text at its maximum size fails and reports the size limit under %s',
   (mode) => {
     const scenario = merged({ kind: 'text' }, 0);
     scenario.services['main']!.mode = mode;

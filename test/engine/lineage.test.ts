@@ -1,9 +1,7 @@
-/** Version ancestry, with parent links reported in any order. */
 import { expect, test } from 'vitest';
 import { Lineage } from '../../src/engine/checker/lineage.ts';
 import { INITIAL } from '../../src/engine/model.ts';
 
-/** Lists the known "ancestor-descendant" pairs among these versions. */
 function descents(lineage: Lineage, versions: readonly number[]): string[] {
   return versions.flatMap((a) =>
     versions.filter((b) => a !== b && lineage.kinship(a, b) === 'ancestor').map((b) => `${a}-${b}`),

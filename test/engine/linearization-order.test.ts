@@ -1,4 +1,3 @@
-/** Checks that the order shown by "See why" for a linearizable run is a valid linearization. */
 import { describe, expect, it } from 'vitest';
 import type { Mode, OperationRecord, Run } from '../../src/engine/index.ts';
 import { linearizationOf } from '../../src/ui/proof/linearization.ts';
@@ -17,7 +16,6 @@ function faults(order: readonly OperationRecord[]): string[] {
     const saw = one.seen?.id ?? (changes ? now : 0);
     if (saw !== now) found.push(`${one.id} saw ${saw}, there was ${now}`);
     if (changes) now = one.id;
-    // An operation that completed before another was invoked must come first.
     if (answered(one) && one.finishedIndex < latest) found.push(`${one.id} is too late`);
     latest = Math.max(latest, one.invokedIndex);
   }
@@ -50,7 +48,7 @@ function holds(run: Run, until?: number): number {
 
 describe('the displayed linearization', () => {
   it.each(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6] : [1, 2])(
-    'is valid for a crowd run with a partition, seed %i',
+    'is valid for a run with background traffic and a partition, seed %i',
     (seed) => {
       expect(holds(runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed }))).toBeGreaterThan(50);
     },

@@ -1,4 +1,3 @@
-/** Checks that Raft snapshots keep the log and the on-disk journal bounded over a one-hour run. */
 import { expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -39,7 +38,6 @@ function hour(snapshotAfter: number): Run {
   return { scenario, settings: [], seed: 7, interventions: [], engineRevision: ENGINE_REVISION };
 }
 
-/** Returns the maximum log length, journal length and applied index of any replica, sampled every minute. */
 function most(simulation: Simulation): { entries: number; records: number; applied: number } {
   const seen = { entries: 0, records: 0, applied: 0 };
   for (let at = 0; at <= HOUR; at += 60 * SECOND) {
@@ -64,7 +62,6 @@ test('snapshots bound the Raft log and journal over a one-hour run without chang
 
   const long = createSimulation(hour(1_000_000));
   expect(most(long).entries).toBeGreaterThan(10 * AFTER);
-  // Compaction is invisible to clients.
   expect(short.history).toEqual(long.history);
   expect(short.traceHash()).toBe(long.traceHash());
 });

@@ -1,4 +1,3 @@
-/** Tests packet loss on links: over TCP it adds latency but rarely fails a request. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION, overall } from '../../src/engine/index.ts';
 import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
@@ -6,7 +5,6 @@ import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
 const MS = 1000;
 const TOWNS = ['surat', 'nashik', 'pune'];
 
-/** Three sites 8 ms apart, each with three clients whose deadline is 900 ms. */
 function lossyScenario(mode: Mode, loss: number, transport: 'tcp' | 'datagram'): Scenario {
   const people = TOWNS.flatMap((town) => [1, 2, 3].map((n) => ({ town, n })));
   return {
@@ -67,7 +65,8 @@ describe.each(['cp', 'tunable'] as const)('2 % loss under %s', (mode) => {
     expect(answered(calm)).toBe(1);
     expect(answered(lossy)).toBeGreaterThan(0.998);
     expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
-    // Heartbeats expose a lost packet early, so few messages wait for the retransmission timeout.
+    // Later heartbeats reveal a lost packet early, so few messages wait the full retransmission timeout and p99
+    // rises only modestly.
     expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
   });
 

@@ -1,7 +1,3 @@
-/**
- * Tests the `answer` intervention, in which the user replies in a replica's place. The protocol never sees the
- * request, but the checker sees the reply.
- */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
@@ -44,40 +40,40 @@ function outcomesOf(interventions: Intervention[]) {
   };
 }
 
-test('a manual rejection fails only the next request, and the payment has no effect', () => {
+test('a rejection injected by the user fails only the next request', () => {
   expect(outcomesOf([answer(), PAYS, checks(1500)])).toEqual({
     answers: ['failed', 600],
     violations: [],
   });
 });
 
-test('a manual value applies to the next read, and is no violation if it is the current value', () => {
+test('a reply injected by the user is no violation if it holds the current value', () => {
   expect(outcomesOf([answer(500), PAYS, checks(1500)])).toEqual({
     answers: [500, 500],
     violations: [],
   });
 });
 
-test('a manual reply with an overwritten value is reported as a stale read', () => {
+test('an injected reply with an overwritten value is reported as a stale read', () => {
   expect(outcomesOf([answer(600), PAYS, checks(1500)])).toEqual({
     answers: [500, 600],
     violations: ['stale'],
   });
 });
 
-test('a manual reply with a value that was never written is a thin-air violation', () => {
+test('an injected reply with a value that was never written is a thin-air violation', () => {
   expect(outcomesOf([answer(123), checks(1500), checks(2000)])).toEqual({
     answers: [123, 600],
     violations: ['thin-air'],
   });
 });
 
-test('a manual reply is not sent while the client’s host is down', () => {
+test('an injected reply is not sent while the client’s host is down', () => {
   const down: Intervention = { kind: 'crash', at: ms(1200), host: 'nariman-point' };
   expect(outcomesOf([answer(123), down, checks(1500)]).answers).toEqual(['failed']);
 });
 
-test('a repeated manual reply is rejected as a no-op, and a numeric reply is rejected for a CRDT key', () => {
+test('injecting a reply is rejected if it repeats the pending one or does not suit the key’s data type', () => {
   const simulation = createSimulation(runOf([answer(5)]));
   simulation.runUntil(ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
@@ -90,7 +86,7 @@ test('a repeated manual reply is rejected as a no-op, and a numeric reply is rej
   });
 });
 
-test('with random manual replies under load, a clone has the same hash and measures as the original', () => {
+test('with random injected replies under load, a clone has the same hash and measures as the original', () => {
   const acts = fc.array(
     fc.record(
       {

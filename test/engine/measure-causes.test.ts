@@ -8,7 +8,10 @@ function onlyViolation(harness: MeasureHarness): FoundViolation {
   return violations[0]!;
 }
 
-/** Returns the only violation's cause without `reader` and `at`, which the last tests cover. */
+/**
+ * Returns the cause of the run's only violation, without its `reader` and `at` fields, which the last tests in
+ * this file cover.
+ */
 function onlyCause(harness: MeasureHarness): Omit<ViolationCause, 'reader' | 'at'> {
   const { reader: _reader, at: _at, ...cause } = onlyViolation(harness).cause;
   return cause;
@@ -158,7 +161,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('of several serving replicas, the cause names the one that the write would have reached first', () => {
+test('if several replicas served a stale read, the cause names the one that the write would have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);
@@ -177,7 +180,7 @@ test('attributes a thin-air read to a bug', () => {
   expect(onlyCause(harness)).toEqual({ kind: 'bug' });
 });
 
-test('the cause of a dropped message is timed at the drop', () => {
+test('a violation caused by a dropped message records the time of the drop', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   const copy = harness.send(paid, 0, 1);
@@ -190,7 +193,7 @@ test('the cause of a dropped message is timed at the drop', () => {
   expect(cause).toMatchObject({ reader: blame, at: died });
 });
 
-test('the cause of a lagging message is timed at the stale reply', () => {
+test('a violation caused by a lagging message records the time of the stale reply', () => {
   const harness = new MeasureHarness();
   const copy = harness.send(harness.pay(0), 0, 1, 30_000);
   harness.wait(5000);

@@ -25,7 +25,7 @@ test('a newer write counts toward convergence in place of the version that it su
   const newer = harness.pay(1);
   expect(harness.measures().convergedAt).toBeNull();
   harness.deliver(harness.send(newer, 1, 2));
-  // Replica 0 still holds the original version, which also counts.
+  // Replica 0 still holds the version from before the heal, which is enough for convergence.
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 
@@ -65,7 +65,7 @@ test('without a heal, convergence is measured from ten seconds before the end of
   expect(harness.measures().convergedAt).toBe(50_000_000);
 });
 
-test('convergence after a heal starts a new epoch with no violations; the run’s total stays', () => {
+test('convergence after a heal resets the current violation count but not the run’s total', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   harness.pay(0);

@@ -40,7 +40,7 @@ test('a write replaced by its descendant is not lost', () => {
   expect(harness.measures().agree).toBe(true);
 });
 
-test('an acknowledged write that its coordinator discards for a skewed timestamp is lost to skew', () => {
+test('an acknowledged write discarded for an older timestamp is reported as lost to clock skew', () => {
   const harness = new MeasureHarness();
   const ahead = harness.pay(1, 61_000_000);
   for (const to of [0, 2]) harness.deliver(harness.send(ahead, 1, to));

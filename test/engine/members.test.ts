@@ -1,4 +1,3 @@
-/** Tests Raft membership changes, from a scenario's timeline and as live interventions. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, RaftScenarioSettings, Simulation } from '../../src/engine/index.ts';
@@ -42,7 +41,7 @@ const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outco
 const groupsOf = ({ replicas }: Simulation) =>
   replicas.map(({ state }) => (state as RaftState).configuration.groups);
 
-test('the north is available if all five replicas vote, and the south if it has two of three voters', () => {
+test('the side of a partition with a majority of the voters is the available one', () => {
   expect(outcomes(cutOff({}, []))).toEqual(['failed', 'ok']);
   // Asha is in the south, Ravi in the north.
   expect(outcomes(cutOff({ members: [...SOUTH, 'bkc'] }, []))).toEqual(['ok', 'failed']);
@@ -69,7 +68,7 @@ test('a sole voter remains leader when all other replicas crash', () => {
   expect(before.facts(bkc)).toMatchObject({ role: 'leader', term });
 });
 
-test('a live membership change is applied and replays, and a no-op or unknown host is rejected', () => {
+test('a membership change made during a run is applied, and replays identically', () => {
   const simulation = createSimulation(runOf({}));
   simulation.runUntil(ms(2000));
   expect(simulation.intervene(members(ms(2001), ALL))).toEqual({ kind: 'changes-nothing' });

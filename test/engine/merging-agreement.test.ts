@@ -1,4 +1,3 @@
-/** Checks that CRDT replicas converge despite crashes and client-side timestamps. */
 import { expect, test } from 'vitest';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
 import { ms } from './runs.ts';
@@ -13,7 +12,8 @@ test.each(['ledger', 'counter'] as const)(
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };
     for (const client of scenario.clients) client.deadline = ms(500);
     const { simulation } = reported(scenario, [
-      // Only east receives west's payment, and only east could receive the one that north loses in its crash.
+      // Block links so that only east receives west's payment, and only east could receive north's, which north
+      // then loses in a crash.
       isolation('block', 100, 'north', ['west']),
       pays(500, 'west', 20),
       isolation('block', 950, 'east', ['west']),
@@ -32,7 +32,7 @@ test.each(['ledger', 'counter'] as const)(
   },
 );
 
-test('under client stamps, a client that moves to another replica loses none of its changes', () => {
+test('with client-side timestamps, a client that moves to another replica loses none of its changes', () => {
   const scenario = triangle({
     keys: { stock: { kind: 'ledger', join: 'merge' } },
     dynamo: { stamp: 'client' },

@@ -1,4 +1,3 @@
-/** Checks that acknowledged CRDT writes survive mode switches, whichever replica was partitioned. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, SYSTEMS, createSimulation, missingIn } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Scenario, Simulation } from '../../src/engine/index.ts';
@@ -6,10 +5,10 @@ import { ms } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const { hosts } = merging.services['shared']!;
-/** The client at each host, in slot order. */
+/** The client at each host, in replica order. */
 const FRIENDS = ['meera', 'kabir', 'divya'];
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
-/** The links of each host, in slot order. */
+/** The indices into CABLES of each host's links, in replica order. */
 const AROUND = [
   [0, 1],
   [0, 2],
@@ -32,7 +31,6 @@ const to = (at: number, mode: Mode, service = 'shared'): Intervention => ({
   mode,
 });
 
-/** Creates a simulation of one service of the `merging` system, without workloads. */
 function started(
   service: string,
   mode: Mode,

@@ -1,4 +1,3 @@
-/** Tests dropping, holding and duplicating a single message, including replay and replay in another mode. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation, nameOfMessage, messagesInFlight } from '../../src/engine/index.ts';
@@ -34,7 +33,6 @@ const act = (at: number, action: MessageAction, message: MessageAct['message']):
   message,
 });
 
-/** Runs until a matching message is in flight, then applies the intervention to it. */
 function interveneOnMessage(
   simulation: Simulation,
   action: MessageAction,
@@ -137,13 +135,13 @@ describe.each<Mode>(['cp', 'ap'])('message interventions under %s', (mode) => {
   });
 });
 
-test('an expiring hold whose message was dropped does not release a later held message', () => {
+test('when a hold on a since-dropped message expires, it does not release another held message', () => {
   const copy: MessageAct['message'] = { class: 'copy', between: ['bkc', 'worli'], serves: ASHA };
   const interventions = [
     PAYMENT,
     { ...act(PAID_AT + 1, 'hold', copy), duration: ms(40) },
     act(PAID_AT + ms(60), 'drop', copy),
-    // This holds the leader's retransmission.
+    // Hold the leader's retransmission of the dropped message.
     act(PAID_AT + ms(61), 'hold', copy),
   ];
   const simulation = simulated(runOf({ mode: 'cp', interventions }), PAID_AT + 3 * SECOND);
@@ -186,7 +184,6 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
 });
 
 describe('a message intervention replayed in the other mode', () => {
-  /** Drops a message under `mode`, then replays the recorded run in the other mode. */
   function again(mode: Mode, kind: string, ends?: string): Simulation {
     const simulation = simulated(runOf({ mode, interventions: [PAYMENT] }), PAID_AT);
     interveneOnMessage(simulation, 'drop', kind, ends);

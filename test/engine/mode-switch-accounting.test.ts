@@ -72,7 +72,8 @@ test('under random switches and faults, every acknowledged payment is carried ov
 
 test('a write is not lost when two unapplied log entries build on it at a switch', () => {
   const interventions: Intervention[] = [
-    // Only each client's first request runs. The skipped ones consume ids, which determine the random delays.
+    // Only each client's first request runs. The skipped ones are needed to reproduce the bug: they use up ids,
+    // which determine the random delays.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     to('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -127,7 +128,7 @@ test('after a switch to CP, a minority’s payment is reported as lost only once
   ]);
 });
 
-test('after a switch to AP, a fork from a commit that the minority missed is attributed to the partition', () => {
+test('after a switch to AP, a conflict with a commit that the minority missed is attributed to the partition', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),

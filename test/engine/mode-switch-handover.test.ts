@@ -1,4 +1,3 @@
-/** Tests the state that a replica hands over when its service switches away from Raft. */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../src/engine/causality/stamp.ts';
@@ -24,7 +23,7 @@ const version = (key: Key, time: number): HeldVersion => ({
   stamp: [time, 1],
 });
 
-test('a Raft replica hands over its whole log, applying each request once and omitting unwritten keys', () => {
+test('on a mode switch, a Raft replica hands over the state after applying its whole log', () => {
   const initial = { x: 500, y: 5 };
   const cluster = new Cluster({ size: 2, initial });
   const entries = [payment(0, 100), payment(0, 100), payment(1, 900)];
@@ -41,7 +40,7 @@ test('a Raft replica hands over its whole log, applying each request once and om
   ]);
 });
 
-test('carried-over versions that never reached the log keep their order, and are older than those in the log', () => {
+test('versions carried over a switch but never logged are ordered before those in the Raft log', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);

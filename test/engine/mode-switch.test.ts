@@ -1,4 +1,3 @@
-/** Tests switching a service's mode during a run: in a partition, with a replica down, and at random times. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, createSimulation, resolveScenario } from '../../src/engine/index.ts';
@@ -76,7 +75,7 @@ describe('a mode switch while the island city is partitioned', () => {
     check(ms(6000), 'ravi'),
   ];
 
-  test('from AP to CP makes the minority fail requests, and keeps its acknowledged writes until the repair', () => {
+  test('from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
     const simulation = createSimulation(runWith('ap', [...acts, heal(ms(8000))]));
     simulation.runUntil(ms(7000));
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
@@ -135,7 +134,7 @@ describe('a replica that misses a mode switch', () => {
     expect(balances(simulation)).toEqual(same(450));
   });
 
-  test('twice, holding the only copy of a payment, yields to payments made since', () => {
+  test('twice does not overwrite newer payments with an old one that only it holds', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -189,7 +188,7 @@ test.each([
   ['cp', 'ap'],
   ['ap', 'cp'],
 ] as const)(
-  'messages sent at the same instant as a switch, but before it, are dropped: %s to %s',
+  'messages sent just before a switch, at the same instant, are dropped: %s to %s',
   (first, next) => {
     const at = ms(3000);
     const all = (kind: 'pause' | 'resume', time: number) =>
@@ -359,7 +358,6 @@ describe('a mode switch at an arbitrary time', () => {
     expect(runsThatLose(fullEngineParts, 40)).toBe(0);
   });
 
-  /** Injects a bug: `alter` changes each replica's state just before the handover. */
   const withBug = (alter: (state: object, replica: number) => object): FullEngineParts => {
     const protocols = Object.entries(fullEngineParts.protocols).map(([name, protocol]) => {
       const leave: typeof protocol.leave = (was, ground) =>
@@ -388,7 +386,8 @@ describe('a mode switch at an arbitrary time', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // With another leader, the reply to Asha's replica would also announce the commit.
+    // Skip other leaders: their reply would pass through Asha's replica and tell it of the commit, which this test
+    // must avoid.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), to('ap', gone)];

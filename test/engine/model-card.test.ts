@@ -1,4 +1,3 @@
-/** Checks that the model card reports the parameters that a scenario actually runs with. */
 import { expect, test } from 'vitest';
 import {
   createSimulation,
@@ -23,7 +22,6 @@ function scenarioOf(run: Partial<Run>): Scenario {
   return resolved.value;
 }
 
-/** Returns the sorted latencies of all messages delivered between different sites. */
 function crossings(scenario: string): number[] {
   const taken: number[] = [];
   const { hosts } = scenarioOf({ scenario });
@@ -42,7 +40,7 @@ function crossings(scenario: string): number[] {
 }
 
 test.each(['mumbai', 'india'])(
-  'in %s, observed latencies stay within the model card’s range and approach both ends',
+  'in %s, observed latencies span the range stated in the summary of modelling assumptions',
   (scenario) => {
     const { least, most } = scenarioModelCard(scenarioOf({ scenario })).pairs!;
     const taken = crossings(scenario);
@@ -53,7 +51,7 @@ test.each(['mumbai', 'india'])(
   },
 );
 
-test('the model card reflects the run’s mode and settings', () => {
+test('the summary of modelling assumptions reflects the run’s mode and settings', () => {
   expect(scenarioModelCard(scenarioOf({ mode: 'cp' }))).toMatchObject({
     services: [{ protocol: 'raft', copies: 5, config: { electionTimeoutMin: 150_000 } }],
     loss: 0,
@@ -99,7 +97,6 @@ test.each<[LatencySpec, number, number | null]>([
   const [first, ...others] = mumbai.fibres;
   const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
   expect(card.cables).toEqual({ least, most });
-  // One unbounded link makes the overall maximum unbounded.
   expect(
     scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }, ...others] }).pairs!.most,
   ).toEqual(most === null ? null : expect.any(Number));

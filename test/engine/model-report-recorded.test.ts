@@ -1,4 +1,3 @@
-/** Consistency reports for recorded register histories with repeated, initial or thin-air values. */
 import { describe, expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { convergenceOfReads } from '../../src/engine/checker/weak/agreement.ts';
@@ -118,7 +117,7 @@ test('session guarantees are checked for all clients, even beyond the 40th', () 
   });
 });
 
-test('a weaker model’s violation decides an inconclusive linearizability search; otherwise it stays unknown', () => {
+test('if the linearizability search is inconclusive, a violated weaker model still decides the verdict', () => {
   const history = asciiHistory(
     'cas-strict',
     0,

@@ -112,7 +112,7 @@ const randomBlocks = (seed: number): Intervention[] =>
     ];
   }).flat();
 
-test('tunable mode’s reads stay monotonic under random message loss, but not with read repair off', () => {
+test('read repair keeps quorum reads monotonic under random message loss', () => {
   for (const seed of SEEDS) {
     const { back, all } = backwards(scenarioWith({}, CROWD, randomBlocks(seed)), seed);
     expect([seed, back]).toEqual([seed, 0]);
@@ -134,7 +134,7 @@ test.each([
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
     for (const wait of [1, 3, 5, 7]) {
       const timeline: Intervention[] = [
-        // The payment reads until 2041 ms and then writes; the block drops its replication messages.
+        // The payment's read phase ends at 2041 ms and then it writes; the block drops its replication messages.
         pay(ms(2000), 'meera', 100),
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },

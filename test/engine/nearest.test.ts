@@ -114,7 +114,6 @@ function roundTrips(country: Country, cut: readonly string[]): number[][] {
   return far;
 }
 
-/** The reference model's read latency from each city. */
 function expected(
   country: Country,
   level: ConsistencyLevelName,
@@ -165,7 +164,6 @@ test('each level’s latency is the round trip to the k-th nearest replica, with
       const [whole, broken] = [measured(drawn, level, []), measured(drawn, level, cut)];
       agree(whole, expected(drawn, level, []));
       agree(broken, expected(drawn, level, cut));
-      // Cutting links never makes a successful read faster.
       broken.forEach((time, city) => {
         if (time !== null) expect(time).toBeGreaterThanOrEqual(whole[city]! - INSIDE);
       });
@@ -259,7 +257,7 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // Four initial orders, plus at most four changes in 800 re-evaluations.
+    // One initial order for each of the four coordinators, plus at most four changes in 800 re-evaluations.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

@@ -1,4 +1,3 @@
-/** Scenario latency settings: per direction, message class, site pair and region. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Flight, Run, Scenario } from '../../src/engine/index.ts';
@@ -11,7 +10,6 @@ const constant = (micros: number): { kind: 'constant'; micros: number } => ({
   micros,
 });
 
-/** Three sites in a row, a - b - c, with one replica each. */
 function row(parts: Partial<Scenario> = {}): Scenario {
   const names = ['a', 'b', 'c'];
   return {
@@ -33,7 +31,6 @@ function row(parts: Partial<Scenario> = {}): Scenario {
   };
 }
 
-/** Returns all messages delivered in a two-second run. */
 function delivered(scenario: Scenario): Flight[] {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) throw new Error(`${parsed.problem.kind} at ${parsed.problem.path}`);
@@ -57,7 +54,6 @@ function times(scenario: Scenario): Map<string, Set<number>> {
   return seen;
 }
 
-/** Returns the distinct latencies between two sites for the matching message kinds. */
 function between(seen: Map<string, Set<number>>, ends: string, kinds = /./): number[] {
   const all = [...seen].filter(([name]) => name.startsWith(ends) && kinds.test(name.slice(3)));
   return [...new Set(all.flatMap(([, took]) => [...took]))];
@@ -141,7 +137,7 @@ test('a replica’s configured initial log and term survive a crash', () => {
   expect(simulation.facts(1)).toMatchObject({ term: 5, lastLogIndex: 3 });
 });
 
-test('a link’s capacity adds a delay proportional to message size, and more in a storm', () => {
+test('a link’s bandwidth adds a delay proportional to message size', () => {
   // 10 bytes per ms, so each byte adds 0.1 ms.
   const capacity = 10_000;
   const onTheWire = (flight: Flight): number => bytes(flight.payload as RaftMessage) * 100;
@@ -149,7 +145,7 @@ test('a link’s capacity adds a delay proportional to message size, and more in
     timeline: [{ kind: 'storm', at: 1_000_000, fibres: ['left'], duration: 1_000_000 }],
   });
   scenario.fibres[0]!.capacity = capacity;
-  // With datagrams, no message waits behind one that the storm dropped.
+  // Use datagrams, so that no message waits for the retransmission of one dropped by the storm (a period of loss).
   scenario.transport = 'datagram';
   const flights = delivered(scenario).filter(({ from, to }) => from + to === 1);
   const [calm, stormy] = [

@@ -34,7 +34,6 @@ function run(mode: Mode, serviceMicros: number, scenario = surge): Run {
   };
 }
 
-/** Counts the queueable messages that each replica receives during the surge, and records dropped messages. */
 class Load implements Observer {
   readonly inputs: number[] = [];
   readonly deaths: Flight[] = [];
@@ -117,7 +116,7 @@ describe.each(['cp', 'ap'] as const)('%s at twice its capacity', (mode) => {
     expect(simulation.measures().agree || mode === 'cp').toBe(true);
   });
 
-  test('stays linearizable under CP, and attributes violations to overload under AP', () => {
+  test('violations occur only under AP, where they are attributed to overload', () => {
     const { verdict, violations } = simulation.measures();
     if (mode === 'cp') expect(verdict).toBe('ok');
     else expect(violations.some(({ cause }) => cause.kind === 'overload')).toBe(true);

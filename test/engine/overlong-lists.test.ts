@@ -1,4 +1,3 @@
-/** A list far over every limit is rejected before full parsing, with its own limit and line. */
 import { expect, test } from 'vitest';
 import { LIMITS, mumbai } from '../../src/engine/index.ts';
 import { overlongList } from '../../src/scenario-io/overlong.ts';
@@ -7,7 +6,7 @@ import { readRunFile } from '../../src/scenario-io/run-file.ts';
 const withSites = (length: number): string =>
   JSON.stringify({ ...mumbai, sites: Array.from({ length }, () => mumbai.sites[0]) }, null, 1);
 
-test('the early rejection of a huge list equals the validation error for one just over its limit', () => {
+test('the fast check for a huge list gives the same error as full validation', () => {
   const quick = overlongList(withSites(5000));
   expect(quick).toMatchObject({ path: 'sites', parameters: { limit: LIMITS.sites } });
   expect(overlongList(withSites(LIMITS.sites + 1))).toBeNull();

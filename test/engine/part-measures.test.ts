@@ -1,4 +1,3 @@
-/** Tests measures restricted to some keys of one service. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';

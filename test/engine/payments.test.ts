@@ -1,4 +1,3 @@
-/** Tests inter-bank payments, in which a payment switch calls the two banks' services. */
 import { expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { ENGINE_REVISION, createSimulation, parseScenario } from '../../src/engine/index.ts';
@@ -50,7 +49,6 @@ test('a payment debits the payer’s bank, credits the payee’s, and succeeds',
   const [payment] = simulation.history;
   expect(payment).toMatchObject({ outcome: 'ok', service: 'switch' });
   expect(balances(simulation)).toEqual([4700, 5300]);
-  // Every message sent for the payment carries its operation id.
   const serving = played(PAID_AT + SECOND / 10)
     .flights(SECOND)
     .map(({ serves }) => serves);
@@ -64,13 +62,12 @@ test('idle clients do not change a payment’s timing', () => {
   expect(among.history[0]!.finishedAt).toBe(alone.finishedAt);
 });
 
-test('a payment stays atomic when any replica of the switch crashes during it', () => {
+test('a payment stays atomic when any replica of the payment switch crashes during it', () => {
   for (const after of [60_000, 90_000, 120_000, 150_000]) {
     for (const host of ['switch-mumbai', 'switch-hyderabad', 'switch-chennai']) {
       const crash: Intervention = { kind: 'crash', at: PAID_AT + after, host };
       const simulation = played(PAID_AT + 30 * SECOND, [crash]);
       const [mine, theirs] = balances(simulation);
-      // The payment is either not started or complete.
       expect([
         [5000, 5000],
         [4700, 5300],
@@ -108,7 +105,7 @@ test('the id of a call to a bank maps back to its parent operation', () => {
   );
 });
 
-test('validation rejects an AP switch, an unknown bank and an unknown payee, each with its path', () => {
+test('validation rejects an AP payment switch, an unknown bank and an unknown payee', () => {
   const refused = (change: (scenario: Scenario) => void): string => {
     const scenario = structuredClone(upi);
     change(scenario);
@@ -129,7 +126,7 @@ test('validation rejects an AP switch, an unknown bank and an unknown payee, eac
   );
 });
 
-test('rejects switching the payment switch to AP, and paying to a key that is not a bank account', () => {
+test('invalid interventions on the payment switch are rejected', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(
@@ -148,7 +145,7 @@ test('rejects switching the payment switch to AP, and paying to a key that is no
   });
 });
 
-test('two-phase commit aborts if a bank is unreachable, and an overdrawn account can be credited', () => {
+test('two-phase commit aborts if a bank is unreachable', () => {
   const cut: Intervention = { kind: 'cut', at: SECOND, fibres: [LINE] };
   const settings = [{ path: 'services.switch.keys.bank-.kind', value: 'two-phase' }];
   const { history } = played(PAID_AT + 10 * SECOND, [cut], upi, settings);

@@ -1,4 +1,3 @@
-/** Tests how pending payments resolve: status checks, circuit breakers, rate limits and money conservation. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
@@ -63,7 +62,7 @@ const { checks: _, ...unasked } = upi.services['switch']!;
 const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
 
 describe('a client with a pending payment', () => {
-  test('learns of the debit first, and of the outcome only after the switch knows it', () => {
+  test('learns the outcome only after the payment switch knows it', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     expect(at(run, 18.5).phones['meera']).toMatchObject({
       outcome: 'unknown',
@@ -73,7 +72,7 @@ describe('a client with a pending payment', () => {
       learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
       posted: { taken: true, given: false },
     });
-    // The switch retries 41 s after the request; the client checks again after 46 s.
+    // The payment switch retries 41 s after the request; the client's next status check is 46 s after it.
     const known = at(run, 46).phones['meera']!;
     expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
     expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
@@ -87,13 +86,13 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('checks the status only at 90, 180 and 360 s under the NPCI schedule', () => {
+  test('checks the status only at 90, 180 and 360 s under the schedule set by NPCI, the UPI operator', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('cancels a request that never reached the switch, so that it is not paid if it arrives late', () => {
+  test('cancels a request that never reached the payment switch, so that it is not paid if it arrives late', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },
@@ -167,7 +166,7 @@ test('in a retry storm, a circuit breaker raises availability for unrelated paym
   expect(guarded).toBeGreaterThan(without! + 0.1);
 });
 
-describe('a bank with a capacity of one posting per second', () => {
+describe('a bank that can process one debit or credit per second', () => {
   const slow = within('bank-bengaluru.raft', { capacity: 1 });
   const both = [pay(3), pay(3.3, 'kabir')];
 
@@ -182,12 +181,12 @@ describe('a bank with a capacity of one posting per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('never receives the second credit if the switch has a rate limit', () => {
+  test('never receives the second credit if the payment switch has a rate limit', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
 
-  test('returns an over-capacity debit rather than reporting insufficient funds', () => {
+  test('reports a debit beyond its capacity as `returned`, not as insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
     expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
   });
@@ -237,7 +236,7 @@ test('under random faults, balances plus money in transit are conserved at all t
   );
 });
 
-describe('the swarm’s payment properties', () => {
+describe('the payment properties that the randomized (swarm) tests check', () => {
   const broken = (simulation: Simulation): string[] => {
     simulation.runUntil(upi.duration);
     const [seen, knobs] = [

@@ -1,4 +1,3 @@
-/** Scenarios, settings and runs for checking the quorum panel's predictions against the simulation. */
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type {
@@ -33,7 +32,6 @@ export interface Setting {
   readonly quorum: 'strict' | 'sloppy';
 }
 
-/** Returns every combination of read level, write level (1 to n, or named) and strict or sloppy quorum. */
 export function allSettings(n: number): Setting[] {
   const asks = [...Array.from({ length: n }, (_, i) => i + 1), ...LEVELS];
   return asks.flatMap((write) =>
@@ -104,7 +102,6 @@ export function withQuorums(topology: Scenario, setting: Setting): Scenario {
   return { ...topology, services: { main } };
 }
 
-/** The outcomes of a read and a payment at one host, after the partition has been detected. */
 export interface HostOutcomes {
   readonly check: string;
   readonly pay: string;

@@ -13,12 +13,11 @@ import {
 } from './quorum-prediction-runs.ts';
 import type { HostOutcomes } from './quorum-prediction-runs.ts';
 
-/** `npm run prove` tests every setting; otherwise every seventh, with a different offset for each cut. */
+/** `npm run prove` tests every quorum setting; other runs test every seventh, with a different offset for each cut. */
 const STEP = process.env['PROVE'] ? 1 : 7;
 
 const answered = (can: boolean): string => (can ? 'ok' : 'failed: no-quorum');
 
-/** Returns the outcomes that the quorum panel predicts at each host under one cut. */
 function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
   const { cuts } = quorumAnalysisOf(topology, 'main', 'wallet');
   const parts = cuts.find(({ id }) => id === cut)!.sides.flatMap((side) => side.parts);
@@ -26,7 +25,7 @@ function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
     parts.flatMap(({ hosts, powers }) =>
       hosts.map((host): [string, HostOutcomes] => [
         host,
-        // A payment reads before it writes.
+        // A payment reads before it writes, so it needs both quorums.
         { check: answered(powers.read), pay: answered(powers.read && powers.write) },
       ]),
     ),

@@ -1,4 +1,3 @@
-/** Checks each measure against an independent recount. */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
@@ -27,7 +26,6 @@ const paid = ({ op }: OperationRecord) =>
   op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 const total = (all: readonly OperationRecord[]) => all.reduce((sum, one) => sum + paid(one), 0);
 
-/** Asserts that the reading counts exactly these operations, and that there is at least one. */
 function expectCount(run: Simulation, reading: Reading, wanted: readonly OperationRecord[]): void {
   expect(wanted.length).toBeGreaterThan(0);
   expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
@@ -42,7 +40,7 @@ const island: Run = {
   engineRevision: ENGINE_REVISION,
 };
 
-describe('measures of the history', () => {
+describe('metrics computed from the history', () => {
   const run = at(40, island);
   const value = valueIn(run);
   const { sites, clients, services } = run.scenario;
@@ -139,7 +137,7 @@ describe('measures of the history', () => {
     expect(value({ op: 'ratio', of: [ok, all] })).toBeCloseTo(1 - others.length / closed.length);
   });
 
-  test('a reading without data is null, and so is an operator applied to it', () => {
+  test('a metric without data is null, and so is an operator applied to it', () => {
     const none = { measure: 'availability', client: 'nobody' } as const;
     const readings: Reading[] = [
       none,
@@ -154,7 +152,7 @@ describe('measures of the history', () => {
   });
 });
 
-describe('measures of consistency', () => {
+describe('consistency metrics', () => {
   const bounded = runOf(TRAINS, { variant: 'cut', strategy: 'say-how-old' }, 2);
   const run = at(45, bounded);
   const value = valueIn(run);
@@ -201,7 +199,7 @@ describe('measures of consistency', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a reading with a strategy is taken from a separate run with the same seed, leaving this run unchanged', () => {
+  test('a metric that names another strategy is measured in a separate run with the same seed', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
@@ -212,10 +210,10 @@ describe('measures of consistency', () => {
   });
 });
 
-describe('measures of the checkers', () => {
+describe('metrics computed by the checkers', () => {
   const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
 
-  test('two payments from one version are a double spend; an unlisted invariant has no value', () => {
+  test('two payments from one version count as a double spend', () => {
     const pays = (client: string): Run['interventions'][number] => ({
       kind: 'invoke',
       at: SECOND,
@@ -251,7 +249,7 @@ describe('measures of the checkers', () => {
     expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
   });
 
-  test('a reading with a mode is taken from the same seed and time under that mode', () => {
+  test('a metric that names another mode is measured at the same seed and time under that mode', () => {
     const violations = { measure: 'violations' } as const;
     expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
@@ -299,7 +297,7 @@ describe('measures of two payments from one balance of 600, on the two sides of 
   });
 });
 
-describe('measures of replicas', () => {
+describe('metrics of replica state', () => {
   test('a CRDT loses updates only while every replica that has them is down', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
@@ -313,7 +311,7 @@ describe('measures of replicas', () => {
     expect(lost(crashed)).toBeGreaterThanOrEqual(inDelhi.length);
   });
 
-  test('stored gives a counter’s merged value by default, and one replica’s value with a host filter', () => {
+  test('the `stored` metric gives a counter’s merged value, or one replica’s with a host filter', () => {
     const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
     const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
     const inDelhi = sold.filter(({ replica }) => replica === 1);
@@ -335,7 +333,7 @@ describe('measures of replicas', () => {
   });
 });
 
-describe('measures of flows', () => {
+describe('metrics of multi-step payments', () => {
   /** Meera pays Divya ₹300 at 3 s; Divya's bank is unreachable until 25 s. */
   function payment(strategy?: string): Run {
     const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
@@ -389,10 +387,10 @@ describe('measures of flows', () => {
   });
 });
 
-describe('measures of the reconciliation', () => {
+describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
-  test('two payments of 200 from 300 are an overdraft of 100; an offline sale is declined later', () => {
+  test('the discrepancy metrics report an overdraft and an offline sale that is declined later', () => {
     const run = at(70, runOf(PAYTM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;
@@ -434,7 +432,7 @@ describe('measures of the reconciliation', () => {
   });
 });
 
-test('checkers are attached only if a reading needs them, and do not change the run', () => {
+test('checkers are attached only if a metric needs them', () => {
   const availability = { measure: 'availability' } as const;
   const bare = simulationFor(island, [availability, { measure: 'staleReads' }]);
   const observed = simulationFor(island, [

@@ -1,4 +1,3 @@
-/** Checks that a host which forwards a request reports its true outcome, even if messages are duplicated. */
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { ClientSettings, Intervention, Scenario } from '../../src/engine/index.ts';

@@ -1,9 +1,8 @@
-/** The deprecated `tries` and `told` of the released systems. */
 import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('has the five released systems, each with a picture and with its numbers', () => {
+it('the released API lists five case studies, each with its thumbnail run and measurements', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',
@@ -20,7 +19,7 @@ it('has the five released systems, each with a picture and with its numbers', ()
   }
 });
 
-it('gives a try in its released form', () => {
+it('returns a demo in its released format', () => {
   expect(SYSTEMS[0]!.tries[1]).toEqual({
     id: 'guess',
     from: 5_000_000,
@@ -38,7 +37,7 @@ it('gives a try in its released form', () => {
   });
 });
 
-/** Runs demo `id` until 3 s after its last step and returns the system's measurements. */
+/** Runs the scripted demo `id` until 3 s after its last step and returns the case study's measurements. */
 function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, seed = 7) {
   const { from, steps } = tries.find((one) => one.id === id)!;
   const fibres = scenario.cuts[0]!.fibres;
@@ -50,7 +49,6 @@ function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, 
   const settings = steps.flatMap(({ deed }) =>
     deed.kind === 'strategy' ? [{ path: 'strategy', value: deed.name }] : [],
   );
-  // Keeps only one background client per city.
   const clients = scenario.clients.filter((one) => !one.workload || one.id.endsWith('-1'));
   const few = { ...scenario, clients };
   const run = { scenario: few, settings, seed, interventions, engineRevision: 1 };

@@ -1,4 +1,3 @@
-/** Helpers that build runs of the `mumbai` scenario and their interventions. */
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 

@@ -1,4 +1,3 @@
-/** Cross-field scenario validation reports the problem's kind and path. */
 import { expect, test } from 'vitest';
 import { builtIn, parseScenario } from '../../src/engine/index.ts';
 import type { ProblemKind, Scenario } from '../../src/engine/index.ts';

@@ -1,4 +1,3 @@
-/** Lenient scenario file parsing: a messy file either equals the clean one or fails with a cause and line. */
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, mumbai, parseScenario } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
@@ -56,7 +55,6 @@ describe('a scenario file parses to the same scenario', () => {
   });
 });
 
-/** Malformed files, with the expected cause and position. */
 const FLAWED: readonly (readonly [text: string, why: string, line: number, column: number])[] = [
   ['', 'empty', 1, 1],
   [' \n', 'empty', 1, 1],
@@ -124,7 +122,6 @@ test('the last of duplicate fields wins, as in JSON.parse, and the duplicate is 
   const json = readJson(twice);
   expect(json.ok && json.value.twice).toEqual(['duration']);
   expect(json.ok && json.value.value).toEqual({ ...(JSON.parse(CLEAN) as object), seed: 1 });
-  // A duplicate with the same value is not reported.
   expect(readJson('{"a": [{"b": 1, "b": 1}]}')).toMatchObject({ value: { twice: [] } });
 });
 
@@ -136,7 +133,6 @@ test('cuts and timeline may be omitted', () => {
 
 describe('validation errors in a file', () => {
   const lines = CLEAN.split('\n');
-  /** Line numbers start at 1. */
   const lineOf = (text: string): number => lines.findIndex((line) => line.includes(text)) + 1;
   const problemIn = (text: string) => {
     const read = readRunFile(text);
@@ -224,9 +220,10 @@ describe('times with a unit', () => {
     expect(within(text)).toBe(kind);
   });
 
-  test('a number rewritten with the unit us gives the same scenario wherever it is accepted', () => {
+  test('writing a time as a string with the unit `us` gives the same scenario as the bare number', () => {
     let times = 0;
-    // The file is reparsed for every number, so skip large crowds, which only repeat fields.
+    // The file is reparsed for every number, so skip scenarios with many clients, which only repeat the same
+    // fields.
     for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {
       const again = (value: unknown, path: readonly string[]): void => {
         if (typeof value === 'object' && value !== null) {

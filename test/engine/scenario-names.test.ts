@@ -1,4 +1,3 @@
-/** Validation of user-entered names for sites, hosts and clients. */
 import { expect, test } from 'vitest';
 import { builtIn, createSimulation, nameProblem, parseScenario } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';

@@ -1,4 +1,3 @@
-/** Unambiguous spelling variants parse like the clean file; ambiguous ones are rejected. */
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, builtIn, mumbai, respelledScenario } from '../../src/engine/index.ts';
 import type { Problem, Run } from '../../src/engine/index.ts';

@@ -11,7 +11,6 @@ import type { Fibre, Mode, Run, Scenario } from '../../src/engine/scenario/types
 const mumbai = builtIn('mumbai')!;
 const crowd = builtIn('mumbai-island-cut')!;
 
-/** A deep copy of `mumbai` after `change`, as untyped data. */
 function broken(change: (draft: Record<string, never>) => void): unknown {
   const draft = structuredClone(mumbai) as unknown as Record<string, never>;
   change(draft);
@@ -34,7 +33,6 @@ function run(parts: Partial<Run> = {}): Run {
   };
 }
 
-/** Returns the sites reachable from `from` without the `cut` links. */
 function component(scenario: Scenario, from: string, cut: readonly string[]): string[] {
   const reached = new Set([from]);
   for (const site of reached) {
@@ -158,7 +156,7 @@ describe('scenario validation reports the kind and field of', () => {
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // Clients keep running if the user plays past `duration`, so a short one does not lift the limit.
+    // The limit applies even with a short `duration`, because clients keep running if the user plays past it.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -251,7 +249,7 @@ describe('scenario validation reports the kind and field of', () => {
       ['services.main.read', 6, 'too-many-copies'],
       ['services.main.dynamo', { n: 6 }, 'too-many-copies'],
       ['fibres.0.latency.min', 19_000, 'contradicts'],
-      // A bound is also checked against the other bound's default.
+      // The maximum is also checked against the default minimum.
       ['services.main.raft', { electionTimeoutMax: 100_000 }, 'contradicts'],
     ];
     for (const [path, value, kind] of cases) {
@@ -388,7 +386,7 @@ function services(of: Run): ReturnType<typeof resolveServices> {
   return resolveServices(resolved.value);
 }
 
-describe('schema-free resolution of the opening scenario', () => {
+describe('resolving the guided intro’s scenario without the validation schema', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
   test.each(modes)('gives the same result as the schema under %s', (mode) => {
     const plain = run({ scenario: mumbai.name, ...(mode && { mode }) });

@@ -1,4 +1,3 @@
-/** Warnings about valid but probably unintended scenario values. No built-in scenario triggers one. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BUILT_IN, builtIn, writtenScenario } from '../../src/engine/index.ts';
@@ -26,7 +25,6 @@ test.each(
   expect(scenarioWarnings(scenario)).toEqual([]);
 });
 
-/** The three-city template under Raft, with one change. */
 const cities = (change: (draft: Scenario) => void): Scenario => {
   const draft = citiesDraft();
   draft.services['main']!.mode = 'cp';

@@ -1,4 +1,3 @@
-/** The systems' scoreboards and their cases, against recounts from the history and the replicas. */
 import { expect, it } from 'vitest';
 import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -25,7 +24,7 @@ function play(name: string, setup: Setup, seconds: number) {
   };
 }
 
-/** Of each key of the services that begin so, what their first replica holds. */
+/** Returns the first replica's value for each key of the services whose id starts with `prefix`. */
 const balances = (run: Simulation, prefix: string): number[] =>
   Object.entries(run.scenario.services).flatMap(([id, { initial }], index) => {
     const { slot } = run.replicas.find(({ service }) => service === index)!;
@@ -39,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('counts the rupees that refunds create as the banks’ balances do, payment by payment', () => {
+it('money created by refunds matches the banks’ balances, payment by payment', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -53,10 +52,10 @@ it('counts the rupees that refunds create as the banks’ balances do, payment b
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('counts what is in transit and what is Pending in the middle of a partition', () => {
+it('counts money in transit and pending payments during a partition', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
-  // A follower may lag its leader by the payment that is being posted.
+  // Allow a difference of one payment: a follower may not have applied the latest one yet.
   expect(Math.abs(value('in-transit')! - missing)).toBeLessThanOrEqual(1000);
   expect(casesAmount('in-transit')).toBe(value('in-transit'));
   expect([value('money-created'), cases('money-created')]).toEqual([0, []]);
@@ -70,7 +69,7 @@ it('counts what is in transit and what is Pending in the middle of a partition',
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('counts overdrafts and lost debits as the wallets’ balances do', () => {
+it('overdrafts and lost debits match the wallets’ balances', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -95,7 +94,7 @@ it('counts overdrafts and lost debits as the wallets’ balances do', () => {
   ]);
 });
 
-it('counts card sales declined later, and NEFT orders that wait, as the accounts do', () => {
+it('card sales declined later and waiting NEFT orders match the accounts', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -
@@ -108,7 +107,7 @@ it('counts card sales declined later, and NEFT orders that wait, as the accounts
   expect([value('cards-declined-later'), owed('terminals-', 'cards')]).toEqual([300, 300]);
 });
 
-it('counts refused reads and sold seats as the history does', () => {
+it('refused reads and sold seats match the history', () => {
   const trains = play('trains', { variant: 'cut', strategy: 'wait' }, 45);
   const refused = trains.count((one) => one.op.f === 'read' && isUnanswered(one));
   expect(refused).toBeGreaterThan(40);
@@ -121,7 +120,7 @@ it('counts refused reads and sold seats as the history does', () => {
   expect(sold).toBeGreaterThan(90);
 });
 
-it('calls data a register on the page exactly where the checker does', () => {
+it('the page and the checker agree on which keys are registers', () => {
   for (const { scenario } of BUILT_IN_SYSTEMS)
     for (const { settings, key, isRegister } of focusOptions(scenario))
       expect([scenario.name, key, isRegister]).toEqual([

@@ -1,11 +1,9 @@
-/** The offline linearizability search: step budgets, incremental runs and multiple objects. */
 import { expect, test } from 'vitest';
 import { judgeLinearizable, LinearizabilityJudge } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
 import { litmus } from '../property/litmus.ts';
 import { recordedFrom } from '../property/random-histories.ts';
 
-/** Returns an operation's invoke and ok events. */
 function whole(process: number, f: string, asked: unknown, answered: unknown, key: string) {
   return [
     { process, type: 'invoke', f, value: asked, key },
@@ -53,11 +51,11 @@ test('the step budget also stops a search that mostly revisits known configurati
   expect(judged.verdict).toBe('unknown');
 });
 
-test('an intractable object does not hide a violation in another object', () => {
+test('a key whose history is too hard to search does not hide a violation on another key', () => {
   const wrong = whole(1, 'dequeue', null, 7, 'b');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
   const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
-  // Object 'a' is easy up to this violation, so the first bad event is exact.
+  // The search for 'a' is easy up to the violation on 'b', so the first violating event is known exactly.
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 3 });
   expect(judged.witness!.operations).toEqual([1]);
 });

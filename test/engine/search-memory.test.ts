@@ -1,4 +1,3 @@
-/** The linearizability search's cache of visited configurations. */
 import { expect, test } from 'vitest';
 import { Configurations } from '../../src/engine/checker/search/configurations.ts';
 

@@ -41,7 +41,6 @@ function ofKey(events: Events, key: string): Events {
 }
 
 interface Mutant {
-  /** The faulty checker's verdict: true for linearizable. */
   readonly says: (input: RecordedHistory) => boolean;
   /** The history that exposes the fault; `truth` is its correct verdict. */
   readonly caughtBy: RecordedHistory;

@@ -1,4 +1,3 @@
-/** Checks the verdict and first bad event of recorded histories with known results. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
@@ -20,32 +19,37 @@ const isThere = existsSync(FOLDER);
 if (!isThere) console.log('skipped: ../shared/histories is absent');
 
 describe.runIf(isThere)('recorded histories', () => {
-  test.each(FILES)('every history in %s gets its recorded verdict and first bad event', (file) => {
-    const lines = readFileSync(new URL(`${file}.jsonl`, FOLDER), 'utf8')
-      .trim()
-      .split('\n');
-    const counts = { ok: 0, violated: 0, unknown: 0 };
-    let steps = 0;
-    for (const line of lines) {
-      const { expected, firstBad, ...history } = JSON.parse(line) as Line;
-      const events = history.events.map(([process, type, f, value, key = null]): RecordedEvent => {
-        return { process, type, f, value, key };
-      });
-      const judged = judgeLinearizable({ ...history, events }, { explained: false });
-      const verdict = expected === 'ok' ? 'ok' : 'violated';
-      expect([history.id, judged.verdict, judged.firstBad]).toEqual([
-        history.id,
-        verdict,
-        firstBad,
-      ]);
-      counts[judged.verdict]++;
-      steps = Math.max(steps, judged.steps);
-    }
-    const { ok, violated, unknown } = counts;
-    console.log(
-      `${file}: ${lines.length} histories, ${ok} ok, ${violated} violated, ${unknown} unknown, ` +
-        `all as expected, at most ${steps} steps`,
-    );
-    expect(steps).toBeLessThan(MOST_STEPS);
-  });
+  test.each(FILES)(
+    'every history in %s gets its recorded verdict and first violating event',
+    (file) => {
+      const lines = readFileSync(new URL(`${file}.jsonl`, FOLDER), 'utf8')
+        .trim()
+        .split('\n');
+      const counts = { ok: 0, violated: 0, unknown: 0 };
+      let steps = 0;
+      for (const line of lines) {
+        const { expected, firstBad, ...history } = JSON.parse(line) as Line;
+        const events = history.events.map(
+          ([process, type, f, value, key = null]): RecordedEvent => {
+            return { process, type, f, value, key };
+          },
+        );
+        const judged = judgeLinearizable({ ...history, events }, { explained: false });
+        const verdict = expected === 'ok' ? 'ok' : 'violated';
+        expect([history.id, judged.verdict, judged.firstBad]).toEqual([
+          history.id,
+          verdict,
+          firstBad,
+        ]);
+        counts[judged.verdict]++;
+        steps = Math.max(steps, judged.steps);
+      }
+      const { ok, violated, unknown } = counts;
+      console.log(
+        `${file}: ${lines.length} histories, ${ok} ok, ${violated} violated, ${unknown} unknown, ` +
+          `all as expected, at most ${steps} steps`,
+      );
+      expect(steps).toBeLessThan(MOST_STEPS);
+    },
+  );
 });

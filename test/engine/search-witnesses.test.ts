@@ -1,4 +1,3 @@
-/** Handwritten ASCII histories with their expected verdicts and witnesses. */
 import { expect, test } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { RecordedModel, Witness } from '../../src/engine/index.ts';

@@ -1,4 +1,3 @@
-/** Checks per-side availability and the per-second series against recounts of the history. */
 import { expect, test } from 'vitest';
 import { createSimulation, latestPartition, namedPeriods } from '../../src/engine/index.ts';
 import type { Intervention, OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
@@ -26,7 +25,7 @@ const countOf = (operations: readonly OperationRecord[]) => ({
   closed: operations.length,
 });
 
-test('each side’s availability counts the requests that began and ended within the partition, even after it heals', () => {
+test('each side’s availability counts only the requests that began and ended during the partition', () => {
   const heal = { kind: 'heal', at: ms(6300), fibres: ISLAND } as const;
   const simulation = simulated({ interventions: [cut(2500, ISLAND), heal] }, 9000);
   const within = simulation.history.filter(
@@ -93,7 +92,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('a clone’s series is independent of the original, and the series over all keys equals the whole run’s', () => {
+test('a clone’s per-second metrics are independent of the original’s', () => {
   const run = { mode: 'ap', interventions: [cut(2500, ISLAND)] } satisfies Partial<Run>;
   const simulation = simulated(run, 3400);
   const before = structuredClone(simulation.measures().seconds);

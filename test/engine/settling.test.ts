@@ -1,7 +1,3 @@
-/**
- * Tests the eventual consistency verdict. It stays unknown until replicas have had time to converge, and is
- * violated if they have no way to exchange missed writes.
- */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { modelReportOfRun } from '../../src/engine/index.ts';
@@ -31,10 +27,6 @@ interface Ends {
   readonly initial?: Readonly<Record<string, number>>;
 }
 
-/**
- * Returns the eventual consistency verdict of a `mumbai` run that ends at `at`, with payments on both sides of a
- * cut.
- */
 function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal], initial }: Ends) {
   const usual = mumbai.services['main']!;
   const main = {
@@ -56,7 +48,6 @@ function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal]
 }
 
 const NOT_YET = 'unknown: unsettled';
-/** Disables hinted handoff and anti-entropy. */
 const NO_REPAIR: DynamoScenarioSettings = { hintedHandoff: false, antiEntropyInterval: 0 };
 
 describe('eventual consistency is undecided', () => {

@@ -1,4 +1,3 @@
-/** Checks that a stock split into per-replica shares is never oversold across cuts, crashes and mode switches. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
@@ -33,7 +32,6 @@ const buy = (client: string, amount: number): Act => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
 });
 
-/** A run of the seats service with the `shared-out` strategy and no workload. */
 function runOf(mode: 'cp' | 'ap', seed: number): Run {
   return {
     scenario: {
@@ -57,14 +55,12 @@ function started(run: Run, shares: Kind): Simulation {
   return composeSimulation(run, scenario.value, parts, { measured: false });
 }
 
-/** Returns the number of seats in acknowledged purchases. */
 const sold = ({ hands }: Simulation): number =>
   hands.reduce((sum, { op, outcome }) => {
     const bought = op.f === 'update' && op.change.kind === 'pay' && outcome === 'ok';
     return sum + (bought ? op.change.amount : 0);
   }, 0);
 
-/** A few seconds of a random run: the cut links, the mode, a crashed host and the purchases. */
 interface Phase {
   /** The links to cut. Null leaves the network unchanged. */
   readonly cut: string[] | null;
@@ -120,7 +116,6 @@ function play(run: Simulation, phases: readonly Phase[]): void {
   run.runUntil(ms(at + 3000));
 }
 
-/** Searches for a random run that oversells the seats. Returns the counterexample, or null. */
 const oversold = (shares: Kind) =>
   fc.check(
     fc.property(plans, ({ mode, seed, phases }) => {
@@ -150,7 +145,7 @@ test.each<[string, Kind]>([
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('a CP majority sells all but a partitioned city’s share, and the rest is redistributed after the repair', () => {
+test('under CP, the majority can sell all seats except a partitioned city’s share', () => {
   const run = started(runOf('ap', 5), KINDS.shares);
   const go = (at: number, act: Act) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;

@@ -1,4 +1,3 @@
-/** Helpers that build small scenarios and return their `simulate` report. */
 import { simulateRun } from '../../src/cli/report.ts';
 import type { Change, Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';

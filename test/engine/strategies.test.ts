@@ -1,4 +1,3 @@
-/** Tests strategies (named sets of settings): what they set, what overrides them, and their validation. */
 import { expect, test } from 'vitest';
 import {
   ENGINE_REVISION,

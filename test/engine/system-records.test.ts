@@ -1,12 +1,15 @@
-/** Every built-in record is plain data, and all that it or its text refers to exists. */
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS, endingOf, loadText, readingsIn } from '../../src/engine/internal.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  endingOf,
+  loadText,
+  readingsInTemplate,
+} from '../../src/engine/internal.ts';
 import type { SystemRecord, SystemText, Try } from '../../src/engine/internal.ts';
 import { readingsIn as readingsOfConditions } from '../../src/engine/reading/conditions.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 
-/** Each reference that leads nowhere. */
 function missingIn(system: SystemRecord, text: SystemText): string[] {
   const { scenario, tries = [], views = [], grid } = system;
   const scoreboard = [system, ...views].flatMap((one) => one.scoreboard ?? []);
@@ -45,7 +48,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
     [
       'reading',
       [
-        ...Object.values(text).flatMap(readingsIn),
+        ...Object.values(text).flatMap(readingsInTemplate),
         ...readingsOfConditions(conditions),
         ...[...scoreboard, ...system.claims].map(({ reading }) => reading),
         ...(grid?.cell ?? []),
@@ -81,7 +84,10 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
 
 const placeholdersOf = (text: SystemText) =>
   Object.fromEntries(
-    Object.entries(text).map(([key, template]) => [key, [...new Set(readingsIn(template))].sort()]),
+    Object.entries(text).map(([key, template]) => [
+      key,
+      [...new Set(readingsInTemplate(template))].sort(),
+    ]),
   );
 
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
@@ -92,24 +98,24 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   });
 
   test.each(['hi-Latn', 'hi'] as const)(
-    'has the keys and placeholders of English in %s',
+    'has the same keys and placeholders in %s as in English',
     async (language) => {
       const [english, other] = await Promise.all([loadText(name, 'en'), loadText(name, language)]);
       expect(placeholdersOf(other)).toEqual(placeholdersOf(english));
     },
   );
 
-  test('refers only to what exists', async () => {
+  test('has no dangling references', async () => {
     expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
   });
 
-  test('lists the steps of each try in order of time', () => {
+  test('lists the steps of each demo in time order', () => {
     const times = (system.tries ?? []).map(({ steps }) => steps.map(({ after }) => after));
     expect(times).toEqual(times.map((one) => one.toSorted((a, b) => a - b)));
   });
 });
 
-test('planted references that lead nowhere are found', async () => {
+test('the reference check detects deliberately dangling references', async () => {
   const planted: Try = {
     id: 'wait',
     from: 0,
@@ -130,7 +136,7 @@ test('planted references that lead nowhere are found', async () => {
   ]);
 });
 
-test('links keep the positions of the built-in scenarios', () => {
+test('the built-in scenarios keep the indices that shared links refer to', () => {
   expect(BUILT_IN.slice(0, 11).map(({ name }) => name)).toEqual([
     'mumbai',
     'mumbai-island-cut',
@@ -146,7 +152,7 @@ test('links keep the positions of the built-in scenarios', () => {
   ]);
 });
 
-describe('the ending of a run', () => {
+describe('the closing text of a run', () => {
   const endings = [
     { if: [['n', '>=', 2]], say: 'many', continues: true },
     { if: [['n', '>=', 1]], say: 'some' },
@@ -164,11 +170,11 @@ describe('the ending of a run', () => {
     [null, ['none']],
     [1, ['some']],
     [2, ['many', 'some']],
-  ])('is the first that holds, and what continues it: %s', (n, keys) => {
+  ])('is the first whose condition holds, plus later matches if it `continues`: %s', (n, keys) => {
     expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
   });
 
-  test('is the try’s own if one of those holds, and otherwise the system’s', () => {
+  test('comes from the demo if one of its conditions holds, and otherwise from the case study', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
     expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
     expect(endingOf({}, tried, { n: 0 })).toEqual([]);

@@ -1,4 +1,3 @@
-/** Checks each system's claims with the same runs as the `systems` command, but fewer of them. */
 import { describe, expect, test } from 'vitest';
 import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -6,7 +5,7 @@ import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/en
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 
-test('a claimed range tolerates three outliers in a hundred runs; a claimed exact value tolerates none', () => {
+test('a claimed range tolerates three outliers in a hundred runs, but an exact value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -21,7 +20,7 @@ test('a claimed mean is enforced only once there are a hundred runs', () => {
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** For systems with many long runs, the subset tested by default. `prove` runs them all. */
+/** For case studies with many long runs, the subset tested by default. `npm run prove` runs them all. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
@@ -29,10 +28,10 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'monsoon-2023': ['story'],
 };
 
-describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   const { scenario, claims, preview = {} } = system;
 
-  test('resolves in each of its setups', () => {
+  test('has a valid scenario for each variant and strategy that it uses', () => {
     for (const setup of distinct([...claims, preview])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
@@ -53,8 +52,8 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
   });
 });
 
-test('a claim fails if the trigger state for its fault never occurs', () => {
-  // Only two-phase commit has prepared participants.
+test('a claim fails if the state that should trigger its fault never occurs', () => {
+  // The claim's fault waits for a prepared participant, which never occurs without the two-phase commit strategy.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);
@@ -63,7 +62,7 @@ test('a claim fails if the trigger state for its fault never occurs', () => {
 test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
-])('the released API form of %s measures the same values in its run %s', (name, run) => {
+])('the released API’s version of %s measures the same values in its run %s', (name, run) => {
   const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
   const [{ runs, claims, unmeasured }, system] = [SYSTEMS[position]!, BUILT_IN_SYSTEMS[position]!];
   const values = claims

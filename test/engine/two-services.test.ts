@@ -1,11 +1,9 @@
-/** Tests two services on the same hosts, which share the clocks, the network and the history. */
 import { expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { ClientSettings, Run, Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
-/** The Mumbai scenario with a Raft service for money and a Dynamo service for the feed. */
 function twoServices(): Scenario {
   const { main } = mumbai.services;
   const crowd = mumbai.hosts.flatMap(({ id, site }) =>
@@ -72,7 +70,6 @@ test('Raft and Dynamo services on the same hosts keep their own guarantees throu
   ).not.toContain('ok');
   expect(during('feed').every(({ outcome }) => outcome === 'ok')).toBe(true);
 
-  // A crash takes down every replica on the host, and the restart brings them all back.
   const upAt = (at: number): readonly boolean[] => {
     simulation.runUntil(at);
     return simulation.replicas.filter(({ host }) => host === 2).map(({ up }) => up);

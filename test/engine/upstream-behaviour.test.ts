@@ -1,7 +1,3 @@
-/**
- * Checks that with `asShipped` Raft behaves like etcd and Dynamo like Cassandra. Also tests local reads and
- * leadership metrics.
- */
 import { describe, expect, test } from 'vitest';
 import { differencesSince, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario } from '../../src/engine/index.ts';
@@ -80,7 +76,7 @@ describe('with etcd’s defaults, a request without a leader', () => {
   });
 });
 
-test('a later write from a coordinator with a slow clock is lost with asShipped, and kept without', () => {
+test('with Cassandra’s defaults, a later write from a coordinator with a slow clock is lost', () => {
   const scenario = triangle({ mode: 'tunable', dynamo: { stamp: 'coordinator' } });
   const acts: Intervention[] = [
     { kind: 'skew', at: ms(500), host: 'west', offset: ms(-2000) },
@@ -123,7 +119,7 @@ describe('leadership metrics', () => {
     });
   });
 
-  test('count leaderless time to the end of the run if no majority remains, or up to a switch to ap', () => {
+  test('count time without a leader until the run ends or switches to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,

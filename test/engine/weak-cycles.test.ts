@@ -1,4 +1,3 @@
-/** Cycle detection in the ordering graph of the weak consistency models. */
 import { expect, test } from 'vitest';
 import { contradictionIn } from '../../src/engine/checker/weak/cycle.ts';
 import type { OrderEdge } from '../../src/engine/checker/weak/cycle.ts';

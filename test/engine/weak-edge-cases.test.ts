@@ -83,7 +83,7 @@ function transactionsIn(lines: string): WeakModelTransaction[] {
     });
 }
 
-test('the order stays transitive whatever order its edges are added in', () => {
+test('the happens-before relation stays transitive whatever order its edges are added in', () => {
   const places = [0, 1, 2, 3];
   const chains = {
     chains: places.map((place) => [place]),

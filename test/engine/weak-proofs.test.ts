@@ -1,4 +1,3 @@
-/** The proofs reported for violations of linearizability and of the weaker models. */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';

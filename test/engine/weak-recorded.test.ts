@@ -1,4 +1,3 @@
-/** Consistency model verdicts for recorded histories with known results. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
@@ -39,7 +38,7 @@ test.runIf(existsSync(file)).each([
   // Values repeat in this file, so a read's writer is often ambiguous.
   'fuzz-cas',
 ])(
-  '%s: linearizability matches the recorded verdict, and the other models agree with it',
+  '%s: linearizability matches the recorded verdict, and the weaker models are consistent with it',
   (name) => {
     const lines = readFileSync(recorded(name), 'utf8').trim().split('\n');
     let unknown = 0;

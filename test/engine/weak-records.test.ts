@@ -1,4 +1,3 @@
-/** Converting a run's operations to transactions, and checking replica agreement. */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { modelReportOf, modelReportOfTransactions } from '../../src/engine/checker/model-report.ts';

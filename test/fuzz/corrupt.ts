@@ -1,10 +1,8 @@
-/** Randomly corrupts valid text and JSON data. All randomness comes from the seeded `dice`. */
 import type { Dice } from '../../src/engine/swarm/dice.ts';
 
 /** Characters that are special in URLs, JSON, EDN or logs, plus some unexpected ones. */
 const SPECIAL_CHARACTERS = Array.from('{}[]()"\\:;,#_-+.0189eEaZ \n\t\0%=/é₹😀');
 
-/** Applies one to three random corruptions to a text. */
 export function corruptText(text: string, dice: Dice): string {
   let corrupted = text;
   for (let left = dice.between(1, 3); left > 0; left--) {
@@ -95,7 +93,6 @@ export function corruptData(data: unknown, dice: Dice): unknown {
         holder[name] = structuredClone(dice.oneOf(NASTY));
         break;
       case 2: {
-        // Copy in a value from elsewhere in the same data.
         const other = somewhere(data, dice);
         holder[name] = structuredClone(other?.[0][other[1]]);
         break;

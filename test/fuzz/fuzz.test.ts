@@ -1,6 +1,6 @@
 /**
- * What strangers send: damaged links, scenario and system files, and histories. Each has its answer, with bounded
- * work and memory. `npm run prove` tries a million links and a hundred thousand files.
+ * Fuzzes untrusted input: links, scenario and case study files, and histories. Each must give a result within
+ * bounded work and memory. `npm run prove` tries a million links and 100,000 files.
  */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -60,7 +60,10 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
 
 /** Limit on function calls plus blocks entered for one input. A valid scenario takes on the order of 10,000. */
 const WORK_MAX = 500_000;
-/** A system's scenario is resolved for each variant and strategy, and again in each round of leaving parts out. */
+/**
+ * The work limit for a case study file. Higher, because its scenario is resolved per variant and strategy, and
+ * again whenever invalid parts are dropped.
+ */
 const SYSTEM_WORK_MAX = 10_000_000;
 /** Limit on heap growth in bytes over all inputs. */
 const GROWN_MAX = 20_000_000;

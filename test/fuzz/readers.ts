@@ -26,7 +26,6 @@ import { NOTATIONS, historyArbitrary, read } from '../history-io/history-files.t
 import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {
-  /** Returns a randomly corrupted copy of a valid input. */
   readonly damaged: (dice: Dice) => string;
   /** Parses the input and returns a short label for the result. Throws if the result is not a declared one. */
   readonly answer: (text: string, dice: Dice) => string;
@@ -109,7 +108,10 @@ const links: Reader = {
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-/** The work limit assumes small files, so drop `upi-evening` (just `upi` plus a crowd) and most of `paytm`'s crowd. */
+/**
+ * The work limit assumes small files, so drop `upi-evening` (just `upi` plus many background clients) and most of
+ * `paytm`'s background clients.
+ */
 const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
   builtIn.name === 'paytm'
     ? {
@@ -137,7 +139,10 @@ const SYSTEMS = await Promise.all(
   ),
 );
 
-/** As a file, which is refused whole, and inside a link, of which the page takes the parts that fit. */
+/**
+ * Parses each corrupted case study twice: as a file, which any error rejects as a whole, and inside a link, where
+ * invalid parts are dropped.
+ */
 const systems: Reader = {
   damaged: (dice) => {
     const file = dice.oneOf(SYSTEMS);

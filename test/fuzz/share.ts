@@ -9,7 +9,6 @@ import { READERS } from './readers.ts';
 import type { ReaderName } from './readers.ts';
 
 export interface ShardResult {
-  /** The number of inputs that gave each result. */
   readonly answers: Readonly<Record<string, number>>;
   /** The first few crashes, each with the seed that reproduces its input. */
   readonly crashes: readonly string[];

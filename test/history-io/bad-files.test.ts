@@ -1,4 +1,3 @@
-/** Invalid history files are rejected with a line and a reason, and never partly checked. */
 import { describe, expect, test } from 'vitest';
 import type { ReadRecord } from '../../src/history-io/record.ts';
 import { RecordReader } from '../../src/history-io/reader.ts';
@@ -14,7 +13,6 @@ const ok = '{:process 0, :type :ok, :f :read, :value 1}';
 const json = (...events: readonly unknown[]): string => JSON.stringify({ id: 'a', events });
 const deep = (open: string, close: string): string => open.repeat(50_000) + close.repeat(50_000);
 
-/** Each invalid file with its expected message. */
 const BAD: readonly (readonly [what: string, text: string, message: string])[] = [
   ['nothing', '\n \n', 'Line 1: There is no operation in it.'],
   ['a letter', 'Dear Asha,\nhow are you?', 'Line 1: This is not a history that we can read.'],

@@ -1,4 +1,3 @@
-/** Exported traces follow the Chrome trace format under faults, and the validator detects bad ones. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';

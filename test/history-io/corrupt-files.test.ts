@@ -1,6 +1,6 @@
 /**
- * Corrupt history files always give a result, and truncated ones never a verdict. `prove` tries 10,000 files, `npm
- * test` 1,000.
+ * A corrupt history file must give a result rather than a crash, and a truncated one must never get a verdict.
+ * `npm run prove` tries 10,000 files, `npm test` 1,000.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -71,7 +71,6 @@ const damaged = fc
     ),
   );
 
-/** Asserts that the record's explanation or error message is well-formed in every language. */
 function expectAnswer(record: ReadRecord): void {
   const judged = judgeRecord(record, { maxSteps: 1_000 });
   for (const words of [en, hiLatn, hi]) {

@@ -1,4 +1,3 @@
-/** Elle's transaction input forms and anomaly names. */
 import { describe, expect, test } from 'vitest';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { operationNotation } from '../../src/i18n/history-io/explanation-text.ts';

@@ -1,4 +1,3 @@
-/** Text explanations of linearizability violations, in every language. */
 import { describe, expect, it } from 'vitest';
 import { operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, Witness } from '../../src/engine/index.ts';
@@ -18,7 +17,6 @@ type Row = readonly [process: number, type: RecordedEvent['type'], f: string, va
 const operations = (...rows: readonly Row[]) =>
   operationsOf(rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null })));
 
-/** Process 1 reads 0 after process 0's write of 1 has completed. */
 const STALE = operations(
   [0, 'invoke', 'write', 1],
   [0, 'ok', 'write', 1],
@@ -81,7 +79,7 @@ describe('the explanation of a violation', () => {
     ]);
   });
 
-  it('lists the operations together when the witness has no cycle', () => {
+  it('lists the operations that no order can explain when there is no cycle to show', () => {
     const together = explainHistory({ ...PROOF, edges: [], fine: [0, 'x'] }, STALE);
     expect(explanationSentences(words, together).slice(2)).toEqual([
       'No order of A and B explains all of their answers; without any one of them there is an order.',

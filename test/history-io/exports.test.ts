@@ -1,4 +1,3 @@
-/** For every scenario, `check` on an exported history must agree with the online checker. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -21,7 +20,6 @@ import { read } from './history-files.ts';
 const RUNS = process.env['PROVE'] ? 2 : 1;
 const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE_REVISION };
 
-/** Every valid combination of scenario, strategy and mode. */
 const CASES = BUILT_IN.flatMap((scenario) =>
   [null, ...Object.keys(scenario.strategies ?? {})].flatMap((strategy) =>
     MODES.flatMap((mode) => {
@@ -115,7 +113,7 @@ test('exported sequential UPI payments are not reported as lost updates', () => 
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('orders that the bank updates internally are not reported as thin-air reads', () => {
+test('payment orders that the bank updates internally are not reported as thin-air reads', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

@@ -1,4 +1,3 @@
-/** Test helpers for reading history files and generating random ones. */
 import * as fc from 'fast-check';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
 import { judgeRecord } from '../../src/history-io/check.ts';
@@ -7,7 +6,6 @@ import { RecordReader } from '../../src/history-io/reader.ts';
 import type { ReadOptions, ReadRecord } from '../../src/history-io/record.ts';
 import { writeHistories } from '../../src/history-io/write.ts';
 
-/** Reads `text` in chunks of `piece` characters. */
 export function read(
   text: string,
   options: Partial<ReadOptions> = {},
@@ -21,7 +19,6 @@ export function read(
   return [...records, ...reader.end()];
 }
 
-/** Returns the file's history. Throws unless it has exactly one valid history. */
 export function readOne(text: string, options: Partial<ReadOptions> = {}): RecordedHistory {
   const records = read(text, options);
   const [record] = records;
@@ -33,7 +30,6 @@ export function readOne(text: string, options: Partial<ReadOptions> = {}): Recor
 
 export type Judged = Extract<JudgedRecord, { kind: 'history' }>;
 
-/** Checks the file's history. Throws unless it has exactly one valid history. */
 export function judged(text: string, options: Partial<ReadOptions> = {}): Judged {
   const records = read(text, options).map((one) => judgeRecord(one));
   const [record] = records;
@@ -147,7 +143,6 @@ const FIRST: Partial<Record<RecordedModel, fc.Arbitrary<unknown>>> = {
   bank: fc.dictionary(account, amount),
 };
 
-/** A well-formed history with arbitrary results. */
 export const historyArbitrary: fc.Arbitrary<RecordedHistory> = fc
   .constantFrom(...(Object.keys(OPERATIONS) as RecordedModel[]))
   .chain((model) =>
@@ -181,7 +176,7 @@ type Move = readonly [
   key: number,
 ];
 
-/** Each move invokes an operation, or completes the client's open one. */
+/** Builds a history from random moves. Each move invokes an operation, or completes the client's open one. */
 function played(moves: readonly Move[], keys: readonly (string | null)[]): RecordedEvent[] {
   const events: RecordedEvent[] = [];
   const clients = ['0', 'client-b', '2', '3'].map((name) => ({
@@ -207,7 +202,6 @@ function played(moves: readonly Move[], keys: readonly (string | null)[]): Recor
   return events;
 }
 
-/** Writers for each supported notation. */
 export const NOTATIONS: readonly ((history: RecordedHistory) => string)[] = [
   (history) => asSessions(history),
   (history) => writeHistories([history], 'jsonl'),
@@ -226,7 +220,7 @@ export const NOTATIONS: readonly ((history: RecordedHistory) => string)[] = [
 const named = (value: unknown): unknown =>
   typeof value === 'number' || typeof value === 'string' ? value : null;
 
-/** Writes the sessions notation, with one transaction per event. */
+/** Writes a history as JSON grouped by session, with one transaction per event. */
 const asSessions = ({ id, events }: RecordedHistory): string =>
   JSON.stringify({
     id,

@@ -1,4 +1,3 @@
-/** Inferring a register's initial value when the file omits it must not cause false violations. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';
@@ -8,7 +7,6 @@ const RUNS = process.env['PROVE'] ? 5_000 : 500;
 
 interface Client {
   process: number;
-  /** The pending operation, or null. */
   open: { readonly f: string; readonly value: unknown } | null;
   /** The reply to come. Undefined until the operation takes effect. */
   answer: readonly [type: string, value: unknown] | undefined;
@@ -22,7 +20,6 @@ type ClientStep = readonly [
   lost: boolean,
 ];
 
-/** Generates the rows of a linearizable register history. */
 function record(init: number, acts: readonly ClientStep[]): unknown[] {
   let state = init;
   const rows: unknown[] = [];
@@ -67,7 +64,7 @@ test('a linearizable register history passes with any undeclared initial value',
   );
 });
 
-test('the initial value is inferred only from reads before any write, and is reported', () => {
+test('the initial value is inferred only from reads that precede every write', () => {
   const write = '[0,"invoke","write",1],[0,"ok","write",1]';
   const reads = (value: number): string => `[1,"invoke","read",null],[1,"ok","read",${value}]`;
   const judged = (...rows: string[]) => judgeRecord(read(`[${rows.join(',')}]`)[0]!);

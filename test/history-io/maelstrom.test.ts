@@ -1,4 +1,3 @@
-/** Maelstrom's workloads: keyed registers, and sets and counters that only have to converge. */
 import { describe, expect, test } from 'vitest';
 import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
 import { en as says } from '../../src/i18n/consistency/en.ts';
@@ -146,7 +145,7 @@ describe.each([
     }
   });
 
-  test('is suggested only for a history that converges but is not linearizable', () => {
+  test('is suggested as the model only for a history that converges but is not linearizable', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);

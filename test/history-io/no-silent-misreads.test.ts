@@ -1,6 +1,6 @@
 /**
- * Importers must not silently misread a status. One completion of a random history gets a changed status or an
- * extra field; the result must be the oracle's verdict, a rejection or a warning.
+ * Importers must not silently misread a status. The test changes the status of one completion in a random history,
+ * or adds a field to it; the result must be the reference checker's verdict, a rejection or a warning.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -145,7 +145,7 @@ test.each(FORMATS)(
       ),
       { numRuns: RUNS },
     );
-    // `Input` has no status fields, so every change there gives a warning.
+    // Porcupine's `Input` object has no status fields, so every change there gives a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -1,4 +1,3 @@
-/** Parsing each tool's history notation. */
 import { describe, expect, test } from 'vitest';
 import type { RecordedEvent } from '../../src/engine/index.ts';
 import { read, readOne } from './history-files.ts';

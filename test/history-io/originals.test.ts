@@ -36,7 +36,7 @@ test.runIf(isThere).each([
   ['etcd-even.jsonl', asLog],
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
-])('%s gives the same first bad events in its original notation', (name, write) => {
+])('%s gives the same first violating events in its original notation', (name, write) => {
   const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
   const verdicts = lines.map((line) => {
     const { id, firstBad } = JSON.parse(line) as { id: string; firstBad: number | null };

@@ -1,4 +1,3 @@
-/** Porcupine histories: the operation and event forms, MIT 6.5840's store, and unknown fields. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
@@ -8,7 +7,6 @@ import { judged, read } from './history-files.ts';
 
 type Exchange = readonly [input: object, output: unknown];
 
-/** Writes the exchanges as sequential Porcupine operations. */
 const operations = (...exchanges: readonly Exchange[]): string =>
   exchanges
     .map(([Input, Output], at) =>
@@ -126,7 +124,7 @@ describe.each([
     expect(verdictAndWarnings(text)).toEqual(['unknown', 'unread-status']);
   });
 
-  test('a history without replies has the verdict unknown, and one without reads gets a warning', () => {
+  test('a history without any replies has the verdict unknown', () => {
     const lost = { Err: 'timeout' };
     expect(judged(write(put('a', lost), get(lost)))).toMatchObject({
       judgement: { verdict: 'unknown' },

@@ -1,4 +1,3 @@
-/** Our own samples of the kinds of history that users have, with their expected verdicts. */
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';
 import { edn, judged, read } from './history-files.ts';
@@ -76,7 +75,7 @@ describe('a text log', () => {
   const dated = EVENTS.map(
     (event) => `INFO [2026-01-05 09:00:00,100] jepsen worker - jepsen.util ${event}`,
   );
-  test('from Jepsen may contain unrelated lines, and a failed CAS asserts nothing', () => {
+  test('from Jepsen is read with Jepsen’s semantics, where a failed CAS says nothing about the value', () => {
     const text = [
       'INFO [2026-01-05 08:59:58,000] main - jepsen.core Running test:',
       ' {:concurrency 3',
@@ -88,7 +87,7 @@ describe('a text log', () => {
     ].join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-jepsen', verdict: 'ok' });
   });
-  test('from Porcupine contains only events, and a failed CAS asserts a mismatch', () => {
+  test('from Porcupine treats a failed CAS as proof that the value did not match', () => {
     const text = EVENTS.map((event) => `INFO  jepsen.util - ${event}`).join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-strict', verdict: 'violated' });
   });

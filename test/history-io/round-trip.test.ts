@@ -1,4 +1,3 @@
-/** Written histories can be read back, in both formats and with any chunk size. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeHistories } from '../../src/history-io/write.ts';

@@ -1,4 +1,3 @@
-/** The ShiViz export parses with its declared regex, and its vector clocks capture happens-before. */
 import { expect, test } from 'vitest';
 import { createSimulation, mumbai } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/history-io/run-log.ts';
@@ -21,7 +20,6 @@ function eventsIn(text: string): Event[] {
   }));
 }
 
-/** True if `a` happens before or equals `b`, by their vector clocks. */
 const isBefore = (a: Event, b: Event): boolean =>
   Object.entries(a.clock).every(([host, count]) => (b.clock[host] ?? 0) >= count);
 
@@ -52,7 +50,6 @@ test('ShiViz vector clocks count each host’s events and propagate with message
     expect(isBefore(chain[i - 1]!, chain[i]!)).toBe(true);
     expect(isBefore(chain[i]!, chain[i - 1]!)).toBe(false);
   }
-  // Some event on Vashi is concurrent with the request.
   const vashi = events.filter(({ host }) => host === 'vashi');
   expect(vashi.some((each) => !isBefore(asked, each) && !isBefore(each, asked))).toBe(true);
 });

@@ -9,7 +9,7 @@ const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
-/** Required fields per phase, besides name, pid and tid. */
+/** Required fields for each event type (`ph`, the "phase"), besides name, pid and tid. */
 const NEEDS: Readonly<Record<string, (event: Fields) => boolean>> = {
   X: ({ ts, dur }) => isTime(ts) && isTime(dur),
   i: ({ ts, s }) => isTime(ts) && ['g', 'p', 't'].includes(String(s)),

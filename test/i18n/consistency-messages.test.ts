@@ -1,4 +1,3 @@
-/** Messages of the consistency panels, in every language. */
 import { describe, expect, it } from 'vitest';
 import { loadJudge } from '../../src/i18n/catalogues.ts';
 import type { JudgeMessages } from '../../src/i18n/consistency/en.ts';
@@ -9,7 +8,6 @@ const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadJudge(id)] as const),
 );
 
-/** A sample value for every message parameter. */
 const ANY = {
   name: 'runs.edn',
   id: 'run-7',
@@ -29,7 +27,6 @@ const ANY = {
   expected: 500,
 };
 
-/** Renders every message to a [path, text] pair. */
 function renderAll(node: unknown, path = ''): [path: string, text: string][] {
   if (typeof node === 'object' && node !== null) {
     return Object.entries(node).flatMap(([key, child]) => renderAll(child, `${path}.${key}`));

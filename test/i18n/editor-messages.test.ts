@@ -1,4 +1,3 @@
-/** The scenario editor's messages in every language, including one problem of each kind. */
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../src/engine/index.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
@@ -24,7 +23,6 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
   return [[path, node]];
 }
 
-/** A sample value for every message parameter. */
 const ANY = {
   fields: 'tries',
   n: 2,
@@ -95,7 +93,6 @@ describe.each(all)('%s', (language, says, words, problems) => {
     for (const [i, sentence] of texts.entries()) {
       const { path, kind } = PROBLEMS[i]!;
       expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
-      // The message uses the field's label, not its JSON path.
       expect(sentence, kind).not.toContain(path);
     }
     expect(texts[0]).toContain('0.001\u00a0ms');

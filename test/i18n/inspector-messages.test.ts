@@ -1,4 +1,3 @@
-/** Messages of the event log, the inspector and the model card, in every language. */
 import { describe, expect, it, vi } from 'vitest';
 import { OTHER_HAPPENINGS } from '../../src/engine/event-log/happenings.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -30,7 +29,6 @@ const contexts = await Promise.all(
   }),
 );
 
-/** A sample value for every parameter of any event kind. */
 const ANY = {
   term: 3,
   votes: 3,
@@ -76,7 +74,6 @@ const ANY = {
   violation: { kind: 'order', operations: [], versions: [], blame: 0, cause: { kind: 'lag' } },
   write: { version: 0, data: 400, cause: 'crash' },
 };
-/** All `why` values of each event kind. */
 const REASONS: Readonly<Record<string, readonly string[]>> = {
   'stepped-down': ['higher-term', 'lost-majority', 'removed'],
   'refused-vote': ['old-term', 'already-voted', 'log-behind', 'hears-leader'],
@@ -183,7 +180,6 @@ describe('comparison with upstream defaults', () => {
 });
 
 describe('inspector catalogues', () => {
-  /** Flattens a catalogue to [path, message] pairs. */
   function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
     if (typeof node === 'object' && node !== null) {
       return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));

@@ -1,4 +1,3 @@
-/** Messages of the "See why" explanation, in every language. */
 import { describe, expect, it } from 'vitest';
 import { loadProof } from '../../src/i18n/catalogues.ts';
 import type { OperationLabel } from '../../src/i18n/proof/en.ts';
@@ -9,7 +8,6 @@ const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadProof(id)] as const),
 );
 
-/** Flattens a catalogue to [path, message] pairs. */
 function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
   if (typeof node === 'object' && node !== null) {
     return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
@@ -27,7 +25,6 @@ const operationLabel = (who: string, more: Partial<OperationLabel> = {}): Operat
   ...more,
 });
 
-/** A sample value for every message parameter. */
 const ANY = {
   a: operationLabel('Asha'),
   b: operationLabel('Ravi'),
@@ -64,7 +61,7 @@ const ANY = {
 };
 
 const render = (path: string, leaf: unknown): string => {
-  // In the fineIf messages, `b` is a client's name, not an operation label.
+  // In the `fineIf` messages, the parameter `b` is a client's name, not an operation label.
   const given = path.startsWith('.fineIf') ? { ...ANY, b: 'Ravi' } : ANY;
   return typeof leaf === 'function' ? (leaf as (p: typeof given) => string)(given) : String(leaf);
 };

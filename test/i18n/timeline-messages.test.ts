@@ -1,4 +1,3 @@
-/** Messages of the timeline panel, in every language. */
 import { describe, expect, it } from 'vitest';
 import { loadTime } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
@@ -8,7 +7,6 @@ const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadTime(id)] as const),
 );
 
-/** Flattens a catalogue to [path, message] pairs. */
 function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
   if (typeof node === 'object' && node !== null) {
     return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));

@@ -1,4 +1,3 @@
-/** For every non-monetary value kind, no message may mention money. */
 import { describe, expect, test } from 'vitest';
 import { valueNouns } from '../../src/i18n/datatypes/en.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
@@ -21,8 +20,8 @@ const MONEY =
   /₹|rupee|\bpa(?:y|ys|id|ying|yments?)\b|balance|wallet|deposit|paise|पेमेंट|बैलेंस|वॉलेट|डिपॉज़िट|पैसे/iu;
 
 /**
- * Exempt messages: the opening tour is always about a wallet, and only payments between banks are returned,
- * debited and credited.
+ * Messages that may mention money for any data type: the guided intro is always about a wallet, and the others
+ * occur only for payments between banks.
  */
 const OF_MONEY =
   /^page\.(?:opening|bets|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
@@ -58,7 +57,7 @@ const BY_NAME: Readonly<Record<string, unknown>> = {
   writes: SHARE,
 };
 
-/** Message parameters: 2 for any name that BY_NAME does not list. */
+/** Parameters to render any message with: the value in BY_NAME, or 2 for any other name. */
 const ANYTHING = new Proxy(BY_NAME, { get: (known, name) => known[String(name)] ?? 2 });
 
 function sentences(node: unknown, path: string): [path: string, text: string][] {
@@ -104,7 +103,10 @@ test.each([
   ['en', '2 people liked it, and the count went up by 1.'],
   ['hi-Latn', '2 logon ne like kiya, count 1 hi badha.'],
   ['hi', '2 लोगों ने लाइक किया, गिनती 1 ही बढ़ी।'],
-] as const)('a lost update on likes is worded in likes, in %s', async (id, text) => {
-  const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
-  expect(verdict.paidFrom({ paid: 2, had: 1 })).toBe(text);
-});
+] as const)(
+  'a lost update on a like counter is described in likes, not rupees, in %s',
+  async (id, text) => {
+    const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
+    expect(verdict.paidFrom({ paid: 2, had: 1 })).toBe(text);
+  },
+);

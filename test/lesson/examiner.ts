@@ -2,7 +2,7 @@
 import type { OpenExaminer } from '../../src/worker/batch/client.ts';
 import { examiner } from '../../src/worker/batch/examine.ts';
 
-/** `withSeeds` also checks predictions against other seeds, which is twenty times the work. */
+/** `withSeeds` also rechecks the answers to prediction questions under other seeds, which is twenty times the work. */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];
   const open: OpenExaminer = (hear) => {

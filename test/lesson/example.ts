@@ -1,4 +1,3 @@
-/** The lesson documentation page, from which the example lesson is extracted. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lesson } from '../../src/engine/index.ts';

@@ -1,4 +1,3 @@
-/** Checks that lesson figures match their runs, and that the numbers shown have settled. */
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
@@ -50,7 +49,7 @@ describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
     expect(drawn('boxes', likes, 2).rows[0]!.boxes.map(numberOf)).toEqual([...apart!, sum]);
   });
 
-  test('CP is slower than AP and has no violation, and its replicas end with one balance', () => {
+  test('the latency figure shows CP as slower than AP but free of violations', () => {
     const sunny = withSeed(lessonOf('sunny'), seed);
     const [ap, cp] = drawn('bars', sunny, 2).rows;
     expect(ap!.p50).toBeLessThan(5000);
@@ -85,7 +84,7 @@ test('the figure shows a payment as acknowledged only if it reaches the replicas
   ]);
 });
 
-test('the figure marks a write as lost only after the repair, and clock skew changes which write', () => {
+test('the figure marks a write as lost only after the repair', () => {
   const always = lessonOf('always');
   expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
   expect(boxes(always, 3)).toEqual([
@@ -97,7 +96,7 @@ test('the figure marks a write as lost only after the repair, and clock skew cha
   expect(boxes(skewed, 3).join()).toMatch(/100 kept.*200 lost/);
 });
 
-test('the figure marks a board as stale after an acknowledged write, but not after a failed one', () => {
+test('the figure marks a departure board as stale only after an acknowledged write', () => {
   const boards = lessonOf('boards');
   expect(boxes(boards, 2)).toEqual(['mumbai-central 1 cut andheri 7 stale whole borivali 7 stale']);
   expect(boxes(boards, 3)).toEqual([
@@ -105,7 +104,7 @@ test('the figure marks a board as stale after an acknowledged write, but not aft
   ]);
 });
 
-test('a two-run figure shows each run’s path from the payer to the reader or the leader', () => {
+test('a figure comparing two runs shows each run’s path from the payer to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',

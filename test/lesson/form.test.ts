@@ -1,4 +1,3 @@
-/** Tests the lesson format: the documented example, validation, readings and the rules of exercises. */
 import { describe, expect, test } from 'vitest';
 import {
   LESSON_READINGS,
@@ -25,14 +24,14 @@ describe('the lesson documentation', () => {
     expect(rightIn(example)).toEqual([1]);
   });
 
-  test('names every reading', () => {
+  test('names every metric that a lesson can use', () => {
     expect(
       Object.keys(LESSON_READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
     ).toEqual([]);
   });
 });
 
-describe('the correct option of an unchanged prediction is computed from the run', () => {
+describe('the correct answer to a prediction question is computed from the run', () => {
   test('it changes when the cut comes earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
@@ -154,7 +153,7 @@ test.each<[Condition, boolean]>([
   expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
 });
 
-describe('lesson readings', () => {
+describe('lesson metrics', () => {
   const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
   const heal = (millis: number): Intervention => ({ kind: 'heal', at: ms(millis), fibres: ISLAND });
   const read = (names: readonly string[], run: Partial<Run>) =>
@@ -209,7 +208,7 @@ describe('lesson readings', () => {
     ]);
   });
 
-  test('come from the same state whether a run is read afresh or incrementally, even after it changes', () => {
+  test('are the same whether a run is simulated afresh or continued', () => {
     const reader = new LessonEvaluator();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };

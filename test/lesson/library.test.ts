@@ -1,4 +1,3 @@
-/** Checks that the built-in lessons match their runs across seeds, are solvable, and are short. */
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
@@ -20,11 +19,11 @@ import { loadLearn } from '../../src/i18n/catalogues.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 
-/** The number of extra seeds to test. Lessons with crowds take a second per run, so by default get none. */
+/** The number of extra seeds to test. Lessons with background traffic take a second per run, so by default get none. */
 const seedsOf = ({ id }: Lesson): number =>
   process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
 
-/** The intended correct option of each prediction. The lesson data does not store these. */
+/** The intended answer to each prediction question. The lesson data does not store these. */
 const RIGHT: Readonly<Record<string, readonly string[]>> = {
   refuse: ['ashaOnly'],
   always: ['rs200'],
@@ -39,11 +38,10 @@ const RIGHT: Readonly<Record<string, readonly string[]>> = {
   story: ['north', 'no', 'rs200'],
 };
 
-/** Exercises that deliberately have no solution. */
 const UNSOLVABLE = ['quorum andRight', 'beat choose'];
 
 describe.each(LESSONS)('the $id lesson', (lesson) => {
-  test('has true statements, one correct option per prediction, and no exercise that starts solved', () => {
+  test('makes only claims that its runs bear out, on every seed tested', () => {
     const seeds = [
       lesson.run.seed,
       ...Array.from({ length: seedsOf(lesson) }, (_, i) =>
@@ -72,7 +70,7 @@ describe.each(LESSONS)('the $id lesson', (lesson) => {
   });
 
   test.each(LINK_LANGUAGES)(
-    'is valid as a user-written lesson, with no unused or overlong text, in %s',
+    'passes the validation for user-written lessons, in %s',
     async (language) => {
       const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
       const words = all[lesson.id]!;
@@ -123,7 +121,7 @@ describe('exercises', () => {
     expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
   });
 
-  test('of 25 combinations of W and R, four keep the south available, and all four cause violations', () => {
+  test('every combination of W and R that keeps the south available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -137,7 +135,7 @@ describe('exercises', () => {
 describe('the "beat the theorem" lesson', () => {
   const beat = builtInLesson('beat')!;
 
-  test('names the guarantee that each pair of replies breaks, in the runs with and without Asha’s payment', () => {
+  test('names the guarantee that each possible pair of replies would break', () => {
     const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,

@@ -20,10 +20,9 @@ const SENTENCE_MAX = 600;
 const SHAPE = new Set(['wrong-type', 'out-of-range', 'missing', 'unknown-field']);
 
 type Data = Record<string, unknown>;
-/** `upi-evening` is skipped: it is just `upi` plus a crowd. */
+/** `upi-evening` is skipped: it is just `upi` plus many background clients. */
 const VALID_SCENARIOS = [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH];
 
-/** Returns the paths of all fields in `value`, in document order. */
 function pathsOf(value: unknown, path: readonly string[] = []): string[][] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([name, part]) => {
@@ -37,7 +36,6 @@ function parentOf(root: unknown, path: readonly string[]): Data {
 }
 
 const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
-/** Hostile JSON values: out-of-range numbers, huge strings, deep nesting and prototype keys. */
 const NASTY = [
   'null',
   '-1',
@@ -87,7 +85,6 @@ const inBytes: fc.Arbitrary<Damaged> = fc
     return { text: bytes.toString('utf8'), at: null };
   });
 
-/** Drops or replaces one field, adds an unknown field, or duplicates a list item. */
 const inOneField: fc.Arbitrary<Damaged> = fc
   .tuple(
     validScenario,
@@ -122,11 +119,10 @@ const inOneField: fc.Arbitrary<Damaged> = fc
     return { text: JSON.stringify(draft).replace(`"${mark}"`, () => how.json), at };
   });
 
-/** True if one dotted path equals the other or is a prefix of it. */
 const related = (a: string, b: string): boolean =>
   `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
-test(`of ${FILES.toLocaleString('en')} corrupted files, each rejected one names its field and leaves the current run unchanged`, () => {
+test(`of ${FILES.toLocaleString('en')} corrupted files, each one that is rejected names its bad field`, () => {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
   harness.until(({ slice }) => slice.time > 0);
@@ -144,7 +140,6 @@ test(`of ${FILES.toLocaleString('en')} corrupted files, each rejected one names 
       }
       refusals += 1;
       const { kind, field, why, line } = opened.notice.parameters;
-      // Every problem has a line number, except `too-large`.
       if (kind !== 'too-large') expect(line).toBeGreaterThan(0);
       if (at !== null && SHAPE.has(String(kind))) {
         expect(related(String(field), at), `${kind} ${field}, damaged at ${at}`).toBe(true);
@@ -167,7 +162,6 @@ test(`of ${FILES.toLocaleString('en')} corrupted files, each rejected one names 
     { numRuns: FILES },
   );
   expect(refusals).toBeGreaterThan(FILES * 0.6);
-  // Playback still works after all the rejected files.
   harness.app.actions.play(true);
   harness.until(({ playhead }) => playhead > before.playhead);
   harness.app.stop();

@@ -1,4 +1,3 @@
-/** Checks that runs from released engines with non-merging `shares` keys are migrated, with a notice. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,7 +19,10 @@ import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Written by engine revision 4: `merging`, strategy `shared-out`, with the seats set to `last-writer`. */
+/**
+ * A link written by engine revision 4: scenario `merging`, strategy `shared-out`, with the seats set to
+ * `last-writer`, which is no longer valid.
+ */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
 const STOCK = 'services.main.keys.stock';
@@ -54,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('non-merging shares %s are migrated in an old run, and rejected in a current one', (_, written, stock) => {
+])('a `shares` key without `join: merge` %s is migrated in an old run, and rejected in a current one', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);
@@ -65,7 +67,7 @@ test.each<[string, Partial<Run>, object]>([
   expect([decodeLink(asLink(fresh)).ok, openSavedRun(JSON.stringify(fresh), 0)]).toEqual([false, null]);
 });
 
-test('a scenario file with non-merging shares is rejected, since it has no revision to migrate from', () => {
+test('a scenario file with a `shares` key that lacks `join: merge` is rejected, not migrated', () => {
   expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
 });
 

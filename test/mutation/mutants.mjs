@@ -27,7 +27,6 @@ const LEAVES = new Set(['ReturnStatement', 'ContinueStatement', 'BreakStatement'
 const NAME_LENGTH = 90;
 const NEVER = -1;
 
-/** Returns a mutant that replaces the node's source text with `changed`. */
 function mutant(code, { start, end }, changed, change) {
   return { start, end, changed, change: `${shortened(code.slice(start, end))} ${change}` };
 }
@@ -51,7 +50,6 @@ const joinsText = ({ operator, left, right }) =>
   operator === '+' &&
   [left, right].some((side) => side.type === 'TemplateLiteral' || typeof side.value === 'string');
 
-/** Returns the mutants of one expression: a swapped operator, a dropped `!` or a changed literal. */
 function ofExpression(code, node) {
   switch (node.type) {
     case 'BinaryExpression':
@@ -131,7 +129,7 @@ export function withSwitches(code, mutants) {
     let text = '';
     let at = start;
     for (const one of inside) {
-      if (one.start < at) continue; // Nested in the previous mutant.
+      if (one.start < at) continue; // Skip a mutant nested in the previous one; it was inlined as part of that one.
       const parts = inside.filter(
         (other) => other !== one && other.start >= one.start && other.end <= one.end,
       );

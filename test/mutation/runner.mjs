@@ -14,7 +14,7 @@ const LONGER = 20;
 // Stop at the first counterexample, and fix the seed so that results are reproducible.
 configureGlobal({ endOnFailure: true, seed: 1 });
 
-// Each rerun of a test adds another listener to its abort signal.
+// Each rerun of a test adds another listener to its abort signal, so lift Node's limit on listeners.
 setMaxListeners(0);
 
 /** Id of the enabled mutant, or NaN for none. */
@@ -58,7 +58,8 @@ export default class MutationRunner extends TestRunner {
     const found = [];
     for (on of mutants) if (!(await this.passes(test))) found.push(on);
     on = NaN;
-    // Rerun without a mutant: one may have corrupted module state and caused false kills.
+    // Rerun the test with no mutant enabled: an earlier mutant may have corrupted module state and caused false
+    // kills.
     this.isSpoilt = !(await this.passes(test));
     askedMax = Infinity;
     if (this.isSpoilt) return;

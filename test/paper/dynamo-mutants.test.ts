@@ -1,9 +1,8 @@
-/** For each injectable Dynamo bug, a check that passes without the bug and fails with it. */
 import { expect, test } from 'vitest';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../src/engine/datatypes/record.ts';
 import type { Change } from '../../src/engine/model.ts';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { DYNAMO_BUGS } from '../../src/engine/protocol/dynamo/types.ts';
 import type { DynamoConfig, DynamoBug } from '../../src/engine/protocol/dynamo/types.ts';
 import {
@@ -204,10 +203,11 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // Each replica has one new change for the other, besides one that they share.
+  // Each replica has one new change for the other, plus one that both have already; the bug counts that shared
+  // change twice.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
-  // All three adds happen within the same second.
+  // All three adds happen within the same second, so tags taken from the clock would collide.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
 
@@ -258,7 +258,7 @@ function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unk
   });
   run(nodes, 5 * SECOND);
   return nodes.states.map((state) => {
-    const content = dynamo.held(state!, 'wallet');
+    const content = dynamoProtocol.held(state!, 'wallet');
     return kind.show?.(content).items.join('\n') ?? content.data;
   });
 }
@@ -266,7 +266,6 @@ function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unk
 /** Leaves read repair as the only way for a replica to catch up. */
 const READS_REPAIR = { hintedHandoff: false, antiEntropyInterval: 0 } as const;
 
-/** Makes a write that reaches only n0 and n1. */
 function missedByOne(nodes: Cluster): void {
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 2);

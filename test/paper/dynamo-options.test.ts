@@ -1,6 +1,5 @@
-/** Tests Dynamo's configuration options, deletes and duplicate requests, on replicas without the kernel. */
 import { expect, test } from 'vitest';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';
 import {
   MS,
@@ -30,7 +29,7 @@ const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
     .filter((note) => note.phase === phase)
     .map(({ asked }) => asked.toSorted((a, b) => a - b).join(''));
 
-test('random quorums are uniform, independent for each phase, and determined by the salt', () => {
+test('randomly chosen quorums are uniformly distributed and reproducible from the salt', () => {
   const drawn = (salt: number): string[] => {
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
     const nodes = cluster(3, { ...SILENT, ...random });
@@ -41,7 +40,8 @@ test('random quorums are uniform, independent for each phase, and determined by 
     const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
-        // Expect 80, within five standard deviations of 7.3.
+        // Each of the three replica pairs should be chosen 80 times in 240, within five standard deviations of
+        // 7.3.
         expect(Math.abs(asked.filter((each) => each === pair).length - 80)).toBeLessThan(37);
       }
     }
@@ -53,14 +53,14 @@ test('random quorums are uniform, independent for each phase, and determined by 
   expect(drawn(1)).not.toEqual(drawn(2));
 });
 
-test('an outside coordinator stores nothing and does not count toward N', () => {
+test('a coordinator outside the ring (`outside`) stores nothing and does not count toward N', () => {
   const nodes = cluster(4, { ...SILENT, outside: [0], read: 'ALL', write: 'ALL' });
   const id = invoke(nodes, 0, pay(100));
   deliverAll(nodes);
   expect(nodes.config.n).toBe(3);
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', data: 500, answeredBy: [1, 2, 3] });
   expect(held(nodes)).toEqual([null, 500, 500, 500]);
-  expect(dynamo.responsible(state(nodes, 0), 'wallet')).toBe(false);
+  expect(dynamoProtocol.responsible(state(nodes, 0), 'wallet')).toBe(false);
 });
 
 test('with membersCoordinate, a non-owner forwards a request to an owner and relays the reply', () => {
@@ -77,7 +77,6 @@ test('with membersCoordinate, a non-owner forwards a request to an owner and rel
   expect(nodes.flights.slice(asked).map(({ message }) => message.kind)).toEqual(['read-request']);
   deliverAll(nodes);
   expect(nodes.replies.get(own)).toMatchObject({ outcome: 'ok', data: 400 });
-  // With no owner reachable, the non-owner rejects the request itself.
   const alone = groups(
     [others[0]!],
     [0, 1, 2, 3, 4].filter((replica) => replica !== others[0]),
@@ -146,7 +145,8 @@ test('Cassandra: speculative retry waits for a percentile of recent reads, or in
   // The percentile is recomputed only every 5 s.
   expect(rescued()).toBe(2500 * MS);
   run(nodes, 5 * SECOND);
-  // Of the twelve reads, two took half the timeout; the tenth fastest took 100 ms.
+  // The 80th percentile of the twelve reads is the tenth fastest, which took 100 ms; the two slower ones took half
+  // the timeout.
   expect(rescued()).toBe(100 * MS);
 });
 

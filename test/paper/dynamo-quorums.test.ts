@@ -1,10 +1,11 @@
 /**
- * Tests placement, quorums, unavailability and hints on replicas without the kernel. Each test checks one claim of
- * the Dynamo paper (DeCandia et al., SOSP 2007; § as numbered there) or of Apache Cassandra's documentation.
+ * Tests placement, quorums, unavailability and hints on replicas that the test drives directly, without the
+ * simulation kernel. Each test checks one claim of the Dynamo paper (DeCandia et al., SOSP 2007; § as numbered
+ * there) or of Apache Cassandra's documentation.
  */
 import { expect, test } from 'vitest';
 import { advanceVector, compare, joinVectors } from '../../src/engine/causality/version-vector.ts';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder, ringOf } from '../../src/engine/protocol/dynamo/ring.ts';
 import {
   MS,
@@ -37,7 +38,7 @@ test('§4.2 a joining replica takes over some keys, and no key moves between the
   const first = (ring: typeof four, key: string): number => preferenceOrder(ring, key)[0]!;
   const moved = keys.filter((key) => first(four, key) !== first(five, key));
   expect(moved.every((key) => first(five, key) === 4)).toBe(true);
-  // A fair share is 200; virtual nodes keep it near that.
+  // The new replica's fair share of the 1,000 keys is 200; virtual nodes keep it near that.
   expect(moved.length).toBeGreaterThan(100);
   expect(moved.length).toBeLessThan(300);
 });
@@ -48,7 +49,7 @@ test('§4.3 a key is stored on exactly the first n replicas of its preference li
   deliverAll(nodes);
   const owners = preferenceOrder(state(nodes, 0).ring, 'wallet').slice(0, 3);
   const holders = [0, 1, 2, 3, 4].filter(
-    (replica) => dynamo.held(state(nodes, replica), 'wallet').data === 500,
+    (replica) => dynamoProtocol.held(state(nodes, replica), 'wallet').data === 500,
   );
   expect(holders).toEqual([...owners].sort((x, y) => x - y));
 });
@@ -236,22 +237,21 @@ test('§4.6 sloppy quorum: with the owners unreachable, the first n healthy repl
   const id = invoke(nodes, others[0]!, write(500));
   run(nodes, 100 * MS, ownersCutOff);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
-  // Hints are stored separately from data, tagged with their intended owner.
   expect(others.map((replica) => state(nodes, replica).store.has('wallet'))).toEqual([
     false,
     false,
   ]);
   const owners = others.flatMap((replica) =>
-    dynamo.hintsFor(state(nodes, replica)).map(({ owner }) => owner),
+    dynamoProtocol.hintsFor(state(nodes, replica)).map(({ owner }) => owner),
   );
   expect(owners.sort((x, y) => x - y)).toEqual([a!, b!].sort((x, y) => x - y));
   const seen = invoke(nodes, others[1]!, read());
   run(nodes, 100 * MS, ownersCutOff);
   expect(nodes.replies.get(seen)?.seen?.data).toBe(500);
   run(nodes, SECOND);
-  expect([a, b].map((replica) => dynamo.held(state(nodes, replica!), 'wallet').data)).toEqual([
-    500, 500,
-  ]);
+  expect(
+    [a, b].map((replica) => dynamoProtocol.held(state(nodes, replica!), 'wallet').data),
+  ).toEqual([500, 500]);
   expect(others.map((replica) => hintsAt(nodes, replica))).toEqual([0, 0]);
 });
 
@@ -259,7 +259,7 @@ test('Cassandra: the coordinator stores hints for suspected replicas and for tho
   const nodes = cluster(5);
   run(nodes, SECOND, ISLAND);
   invoke(nodes, 2, write(500));
-  expect(dynamo.hintsFor(state(nodes, 2)).map(({ owner }) => owner)).toEqual(
+  expect(dynamoProtocol.hintsFor(state(nodes, 2)).map(({ owner }) => owner)).toEqual(
     expect.arrayContaining([0, 1]),
   );
   // n4 is unreachable but not yet suspected, so its hint is stored at the write timeout.
@@ -289,7 +289,9 @@ test('Cassandra: no new hints are stored after three hours, but existing hints a
   expect(hintsAt(nodes, 0)).toBe(2);
   run(nodes, 120 * SECOND);
   expect(hintsAt(nodes, 0)).toBe(0);
-  const here = ['wallet', 'early', 'late'].map((key) => dynamo.held(state(nodes, 1), key).data);
+  const here = ['wallet', 'early', 'late'].map(
+    (key) => dynamoProtocol.held(state(nodes, 1), key).data,
+  );
   expect(here).toEqual([500, 5, null]);
 });
 
@@ -302,6 +304,6 @@ test('a fallback replica stores a sloppy-quorum write even after the hint window
   run(nodes, SECOND, ownersCutOff);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
   run(nodes, 2 * SECOND);
-  const here = [a, b].map((replica) => dynamo.held(state(nodes, replica!), 'wallet').data);
+  const here = [a, b].map((replica) => dynamoProtocol.held(state(nodes, replica!), 'wallet').data);
   expect(here).toEqual([500, 500]);
 });

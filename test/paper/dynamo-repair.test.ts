@@ -1,9 +1,10 @@
 /**
- * Tests repair, conflict resolution, retries and crashes on replicas without the kernel. Each test checks one
- * claim of the Dynamo paper (DeCandia et al., SOSP 2007) or of Apache Cassandra's documentation.
+ * Tests repair, conflict resolution, retries and crashes on replicas that the test drives directly, without the
+ * simulation kernel. Each test checks one claim of the Dynamo paper (DeCandia et al., SOSP 2007) or of Apache
+ * Cassandra's documentation.
  */
 import { expect, test } from 'vitest';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';
 import { operationId } from '../../src/engine/model.ts';
 import {
@@ -129,7 +130,7 @@ test('with skewed clocks even a write that began after the other had finished is
   expect(notesOf(nodes, 'superseded').every(({ dropped }) => dropped === later)).toBe(true);
 });
 
-test('a write is stamped above the version that its coordinator read, even with a slow clock', () => {
+test('a write gets a later timestamp than the version that its coordinator read, even with a slow clock', () => {
   const nodes = cluster(3, {}, [0, -10 * SECOND, 0]);
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 1);
@@ -159,14 +160,14 @@ test('equal timestamps are tie-broken by replica id, identically on every replic
   expect(held(nodes)).toEqual([100, 100, 100]);
 });
 
-test('two writes by one coordinator at the same instant get different stamps', () => {
+test('two writes by one coordinator at the same instant get different timestamps', () => {
   const nodes = cluster(1, { stamp: 'client' });
   for (const key of ['wallet', 'bonus']) invoke(nodes, 0, write(1, key));
-  const stamps = dynamo.versions(state(nodes, 0)).map(({ stamp }) => String(stamp));
+  const stamps = dynamoProtocol.versions(state(nodes, 0)).map(({ stamp }) => String(stamp));
   expect(new Set(stamps).size).toBe(2);
 });
 
-test('a retry gets the original reply without a new write, from any coordinator that has the version', () => {
+test('a retry at any coordinator that has the write gets the original reply and writes nothing', () => {
   const nodes = cluster(3);
   const id = invoke(nodes, 0, pay(100));
   deliverAll(nodes);
@@ -211,19 +212,19 @@ test('a retried payment takes effect twice through a coordinator that has not se
   expect(held(nodes)).toEqual([450, 450, 450]);
 });
 
-test('a restart keeps versions, hints and the latest stamp, and clears the suspected replicas', () => {
+test('a restart keeps only the durable state: versions, hints and the latest timestamp', () => {
   const nodes = cluster(3, { ...ALWAYS_AN_ANSWER, antiEntropyInterval: 0 });
   const apart = groups([0], [1, 2]);
   run(nodes, SECOND, apart);
   const wrote = invoke(nodes, 0, write(500));
   crash(nodes, 0);
   restart(nodes, 0);
-  expect(dynamo.held(state(nodes, 0), 'wallet')).toEqual({ id: wrote, data: 500 });
+  expect(dynamoProtocol.held(state(nodes, 0), 'wallet')).toEqual({ id: wrote, data: 500 });
   expect(hintsAt(nodes, 0)).toBe(2);
   expect(state(nodes, 0).suspected.size).toBe(0);
   nodes.now -= SECOND;
   const again = invoke(nodes, 0, write(400));
-  expect(dynamo.held(state(nodes, 0), 'wallet')).toEqual({ id: again, data: 400 });
+  expect(dynamoProtocol.held(state(nodes, 0), 'wallet')).toEqual({ id: again, data: 400 });
 });
 
 test('Cassandra: a periodic commit log acknowledges before syncing, so a crash can lose the write', () => {
@@ -251,7 +252,7 @@ test('a fallback replica acknowledges a hint only once it is on disk', () => {
   expect(nodes.replies.has(id)).toBe(false);
   sync(nodes, standIn!);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
-  expect(dynamo.hintsFor(state(nodes, standIn!))).toMatchObject([{ owner }]);
+  expect(dynamoProtocol.hintsFor(state(nodes, standIn!))).toMatchObject([{ owner }]);
 });
 
 test('§4.8.3 failure detection is local: a silent replica is suspected until any message arrives from it', () => {
@@ -285,17 +286,21 @@ test('a cloned replica state is unaffected by later changes to the original', ()
   run(nodes, SECOND, groups([0], [1, 2]));
   invoke(nodes, 0, write(500));
   const before = state(nodes, 0);
-  const clone = dynamo.clone(before);
+  const clone = dynamoProtocol.clone(before);
   expect(clone).toEqual(before);
   const frozen = JSON.stringify([
-    dynamo.versions(clone),
-    dynamo.hintsFor(clone),
-    dynamo.facts(clone),
+    dynamoProtocol.versions(clone),
+    dynamoProtocol.hintsFor(clone),
+    dynamoProtocol.facts(clone),
   ]);
   run(nodes, 2 * SECOND);
   invoke(nodes, 0, write(400));
   expect(
-    JSON.stringify([dynamo.versions(clone), dynamo.hintsFor(clone), dynamo.facts(clone)]),
+    JSON.stringify([
+      dynamoProtocol.versions(clone),
+      dynamoProtocol.hintsFor(clone),
+      dynamoProtocol.facts(clone),
+    ]),
   ).toBe(frozen);
-  expect(dynamo.facts(before).hints).toBe(0);
+  expect(dynamoProtocol.facts(before).hints).toBe(0);
 });

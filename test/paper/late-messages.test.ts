@@ -1,4 +1,3 @@
-/** Checks that late messages and slow clocks do not undo earlier progress. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { entriesFrom, lastIndex } from '../../src/engine/protocol/raft/log.ts';
@@ -9,7 +8,6 @@ import { createRegisters } from '../../src/engine/protocol/state-machine/registe
 import * as dynamo from '../trace/dynamo/cluster.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
 
-/** Returns a cluster whose leader and follower have both compacted their logs. */
 function compacted(): Cluster {
   const cluster = new Cluster({ size: 2, settings: { snapshotAfter: 4 } });
   cluster.elect(0);

@@ -1,7 +1,7 @@
 /** The rules of "Paxos Made Simple" (Lamport 2001), and what Cassandra's lightweight transactions add to them. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/model.ts';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { acceptorOf } from '../../src/engine/protocol/dynamo/paxos/acceptor.ts';
 import { backOffRange } from '../../src/engine/protocol/dynamo/paxos/back-off.ts';
 import type { DynamoStep } from '../../src/engine/protocol/dynamo/types.ts';
@@ -377,7 +377,7 @@ describe('LOCAL_SERIAL', () => {
 test('a clone of a replica in mid-round is not changed by later steps', () => {
   const nodes = serial();
   proposePayment(nodes, 0, 400);
-  const clone = dynamo.clone(state(nodes, 0));
+  const clone = dynamoProtocol.clone(state(nodes, 0));
   const before = structuredClone(clone.paxos);
   exchange(nodes, 0, 1, 'paxos-propose');
   invoke(nodes, 0, read());

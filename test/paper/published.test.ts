@@ -1,7 +1,7 @@
 /**
- * Checks every lab experiment against its published numbers, and that the CLI's scenario files match the lab's. By
- * default a few runs check each table and must detect a deliberately wrong scenario. With PROVE=1 each row gets as
- * many runs as a verdict needs.
+ * Checks each of the laboratory's experiments against the numbers in its paper, and that the CLI's scenario files
+ * match the laboratory's. By default a few runs check each table and must detect a deliberately wrong scenario.
+ * With PROVE=1 each row gets as many runs as a verdict needs.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
@@ -14,7 +14,10 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /** Rows whose estimate must be within tolerance after `runs` runs. Exact rows always must. */
+  /**
+   * The table rows whose estimate must be within tolerance after `runs` runs. Rows with an exact value are always
+   * checked.
+   */
   readonly settles: readonly string[];
   /** A deliberate change to one scenario that `runs` runs must detect. */
   readonly mistake: readonly [scenario: string, change: (right: Scenario) => Scenario];
@@ -25,12 +28,10 @@ const scaleTimes = <T>(part: T, factor: number): T =>
   JSON.parse(JSON.stringify(part), (key, value) =>
     TIMES.includes(key) ? Math.round(value * factor) : value,
   );
-/** Multiplies all link latencies by `factor`. */
 const scaleLatencies = (factor: number) => (right: Scenario) => ({
   ...right,
   fibres: scaleTimes(right.fibres, factor),
 });
-/** Multiplies all delays and election timeouts by `factor`. */
 const scaleAllTimes = (factor: number) => (right: Scenario) => scaleTimes(right, factor);
 const service = (name: string, settings: object) => (right: Scenario) => ({
   ...right,
@@ -70,7 +71,6 @@ const SMOKE_CHECKS: Readonly<Record<string, SmokeCheck>> = {
   'vector-clock': { runs: 1, settles: [], mistake: ['servers', scaleLatencies(20)] },
 };
 
-/** Narrows an experiment to one scenario and its published rows. */
 function part({ published, scenarios }: Experiment, name: string) {
   return {
     published: published.filter(({ series }) => series.startsWith(`${name}/`)),
@@ -79,7 +79,10 @@ function part({ published, scenarios }: Experiment, name: string) {
 }
 type Part = ReturnType<typeof part>;
 
-/** Returns the rows that the runs contradict. 1 row in 16,000 is 4 deviations off by chance. */
+/**
+ * Returns the published rows that the runs contradict by more than 4 standard deviations, which happens by chance
+ * to 1 row in 16,000.
+ */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
   const [usual, wide] = [estimateRows(asked, samples, 2), estimateRows(asked, samples, 4)];
@@ -133,12 +136,12 @@ test.each([
   },
 );
 
-/** Run limit, as a multiple of the lab's run count. A row still undecided then fails. */
+/** Limit on runs, as a multiple of the experiment's default count. A row still undecided at the limit fails. */
 const MAX_RUNS_FACTOR = 60;
 
 /**
- * Samples until each row either fits with an interval narrower than its tolerance or is too far off to be chance,
- * up to `most` runs.
+ * Adds runs, up to `most`, until every published row is decided: its estimate matches with a confidence interval
+ * narrower than the tolerance, or is too far off to be chance.
  */
 async function settle(asked: Part, most: number): Promise<ExperimentSample[]> {
   const samples: ExperimentSample[] = [];

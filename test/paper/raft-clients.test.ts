@@ -1,4 +1,3 @@
-/** Client interaction: Raft §8, ReadIndex and sessions (dissertation 6.3, 6.4), definite refusals. */
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
@@ -154,7 +153,7 @@ describe('sessions (§8, dissertation 6.3)', () => {
 });
 
 describe('Raft client requests without a reachable leader', () => {
-  test('a leaderless replica in a minority probes its peers and refuses, reporting 2 of 5', () => {
+  test('a leaderless replica in a minority refuses a request, reporting that it reaches 2 of 5', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(2);
     cluster.cut(...island);
@@ -181,7 +180,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('each probe round counts reachable peers from scratch', () => {
+  test('a leaderless replica counts its reachable peers afresh each time it probes them', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.invoke(0, read);
     cluster.stabilize();
@@ -195,7 +194,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 5, need: 3 } }]);
   });
 
-  test('a late reply to an earlier probe round is not counted', () => {
+  test('a late reply to an earlier reachability probe is not counted', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.invoke(0, read);
     cluster.deliver(0, 1);
@@ -209,7 +208,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 3, need: 2 } }]);
   });
 
-  test('a probe round starts no election and changes no term', () => {
+  test('probing which peers are reachable starts no election and changes no term', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.invoke(0, read);
     cluster.stabilize();
@@ -220,7 +219,7 @@ describe('Raft client requests without a reachable leader', () => {
     ]);
   });
 
-  test('concurrent requests share one probe round but have separate deadlines', () => {
+  test('concurrent requests share one reachability probe but have separate deadlines', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.now = 1_000_000;
     const first = cluster.invoke(0, read, 0);
@@ -268,7 +267,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, relayed)).toMatchObject([{ outcome: 'unknown', why: 'stepped-down' }]);
   });
 
-  test('a forwarded write whose leader is lost is unknown; it may yet be committed', () => {
+  test('a forwarded write has an unknown outcome if its leader is lost', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.elect(0);
     const id = cluster.invoke(3, write(7));

@@ -1,4 +1,3 @@
-/** Raft with disk latency, on the real kernel (dissertation 10.2.1). */
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
@@ -70,14 +69,15 @@ function simulated(scenario: Scenario): Simulation {
 
 test('a payment takes one disk write plus the network round trips', () => {
   const { latency } = simulated(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
-  // 29 ms from the leader's site; one more round trip from the other sites.
+  // A payment takes 29 ms from the leader's site (a 25 ms disk write and a 4 ms round trip), and one more round
+  // trip from other sites.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });
 
 test('no acknowledged write is lost when all hosts crash, whatever the timing', () => {
-  // Only the second disk is fast: a leader that counted itself before its fsync would usually acknowledge with
-  // just one durable replica.
+  // Only the second disk is fast. A leader that wrongly counted itself before its fsync would then usually
+  // acknowledge a write with just one durable replica.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
     const timeline = PLACES.flatMap((host, i): Intervention[] => [

@@ -1,4 +1,3 @@
-/** Leader election: Raft §5.1, §5.2, §5.4.1, and PreVote and CheckQuorum of the dissertation. */
 import { expect, test } from 'vitest';
 import type { RaftMessage, RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
@@ -260,7 +259,7 @@ test('6.2 (CheckQuorum) a leader without a majority for an election timeout step
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('6.2 (CheckQuorum) the timeout runs from the start of the last majority-acknowledged round', () => {
+test('6.2 (CheckQuorum) the step-down timeout starts when the last heartbeat that a majority acknowledged was sent', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.elect(0);
   cluster.now = 1_000_000;

@@ -1,4 +1,3 @@
-/** The Raft log in isolation: clones share entries, and a prefix may have been compacted. */
 import { expect, test } from 'vitest';
 import {
   appendEntry,
@@ -10,7 +9,6 @@ import {
 } from '../../src/engine/protocol/raft/log.ts';
 import type { Log } from '../../src/engine/protocol/raft/log.ts';
 
-/** Builds a log that starts at index `first`, with one no-op per element of `terms`. */
 function logFrom(first: number, terms: readonly number[]): Log {
   const log = createLog(first);
   for (const term of terms) appendEntry(log, { term, kind: 'no-op' });

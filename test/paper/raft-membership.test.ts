@@ -1,4 +1,3 @@
-/** Membership changes: Raft §6, dissertation 4. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../src/engine/model.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';
@@ -110,7 +109,7 @@ test('a new leader that missed the latest membership request does not revert it'
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a membership request that a deposed leader considered complete is applied after its re-election', () => {
+test('a re-elected leader applies a membership request that it wrongly considered complete while deposed', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
@@ -149,7 +148,8 @@ test('4.2.2 a leader commits its own removal without counting itself, then steps
     cluster.deliver(id, 0);
   }
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Deliver the commit notice, then the entry. n0 and n1 now hold it, but only n1 counts.
+  // Deliver the commit notice, then the entry that removes the leader n0. Both n0 and n1 now hold it, but only n1
+  // counts towards the majority.
   for (const _ of [1, 2]) {
     cluster.deliver(0, 1);
     cluster.deliver(1, 0);

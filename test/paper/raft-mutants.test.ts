@@ -15,14 +15,12 @@ const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as c
 
 interface Schedule {
   readonly options: ClusterOptions;
-  /** Drives the cluster and returns the violations found. */
   readonly run: (cluster: Cluster) => string[];
 }
 
 const brokenIn = (cluster: Cluster): string[] => [
   ...new Set(cluster.invariants.broken.map(({ invariant }) => invariant)),
 ];
-/** Reports a stale read if operation `id` returned anything but `newest`. */
 const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
   cluster.replies.some((r) => r.id === id && r.reply.seen && r.reply.seen.data !== newest)
     ? ['stale read']
@@ -31,7 +29,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8, with 65 old entries so that they reach a majority before the no-op does.
+  // Figure 8 of the Raft paper. There are 65 old-term entries, more than one message holds, so that they reach a
+  // majority before the new leader's no-op does.
   'commit-old-term-by-counting': {
     options: {
       size: 5,
@@ -125,7 +124,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.elect(0);
       cluster.invoke(0, write(7));
       cluster.deliver(0, 1);
-      cluster.deliver(1, 0); // The write is committed and acknowledged, but n1 does not know yet.
+      cluster.deliver(1, 0); // The write is now committed and acknowledged, but n1 does not know that it is committed.
       cluster.crash(0);
       cluster.inFlight.length = 0;
       cluster.timeout(1);
@@ -208,7 +207,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
     run: (cluster) => {
       cluster.elect(0);
-      // The leader's clock counts 208 ms while the others count 312.
+      // With this drift, the leader's clock counts only 208 ms while the others count 312, so its lease outlasts
+      // their election timeout.
       cluster.clocks.push(0.8, 1.2, 1.2);
       cluster.cut([0], [1, 2]);
       cluster.now = 260_000;
@@ -248,7 +248,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // Figure 10: disjoint majorities of the old three voters and the new five.
+  // Figure 10 of the Raft paper: disjoint majorities of the old three voters and the new five.
   'direct-switch': {
     options: { size: 5, settings: { preVote: false, voters: [0, 1, 2] } },
     run: (cluster) => {
@@ -264,7 +264,6 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
 };
 
-/** The violation that each injected bug causes. */
 const EXPECTED: Record<RaftBug, string> = {
   'commit-old-term-by-counting': 'Leader Completeness',
   'vote-not-persisted': 'Election Safety',

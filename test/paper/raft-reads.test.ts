@@ -1,4 +1,3 @@
-/** Lease reads and follower reads (dissertation 6.4 and 6.4.1). */
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';

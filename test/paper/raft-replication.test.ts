@@ -1,4 +1,3 @@
-/** Log replication and commitment: Raft §5.3, §5.4.2 and Figure 2. */
 import { expect, test } from 'vitest';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { lastIndex, termAt } from '../../src/engine/protocol/raft/log.ts';

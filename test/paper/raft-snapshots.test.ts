@@ -1,4 +1,3 @@
-/** Log compaction: Raft §7 and Figure 13, dissertation 5. */
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftEntry } from '../../src/engine/protocol/raft/log.ts';
@@ -11,7 +10,6 @@ const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as const;
 const noop = (term: number): RaftEntry => ({ term, kind: 'no-op' });
 
-/** Returns the first retained log index and the terms of the retained entries. */
 function retained(cluster: Cluster, id: number): [first: number, terms: number[]] {
   const { log } = cluster.state(id);
   return [log.first, entriesFrom(log, log.first).map(({ term }) => term)];
@@ -57,7 +55,6 @@ test('§7 the leader sends a snapshot to a follower that needs compacted entries
   expect(cluster.invariants.broken).toEqual([]);
 });
 
-/** A cluster whose leader has just sent a snapshot to the lagging replica 2. */
 function catchingUp() {
   const cluster = ahead(8);
   cluster.heal();
@@ -67,7 +64,7 @@ function catchingUp() {
   return cluster;
 }
 
-test('while a snapshot is in flight, the leader sends only heartbeats, from its last index', () => {
+test('while a snapshot is in flight to a follower, the leader sends it only heartbeats', () => {
   const cluster = catchingUp();
   const { message } = cluster.take(0, 2);
   expect([messageClass(message), serves(message)]).toEqual(['copy', 0]);
@@ -104,7 +101,8 @@ test('Figure 13 (1) a snapshot from a stale term is rejected with the current te
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The sender may lead term 9 when this reply arrives, so it must not look like a success.
+  // The snapshot's sender may be leader of term 9 by the time this reply arrives, so the reply must not look like
+  // a success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 

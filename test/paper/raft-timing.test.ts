@@ -1,4 +1,3 @@
-/** Checks published election results on the real kernel: time to elect, and split vote rate. */
 import { expect, test, vi } from 'vitest';
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../src/engine/kernel/kernel.ts';
@@ -39,7 +38,7 @@ function elections(
     members.filter((b) => b > a).map((b) => ({ a, b, latency, loss: 0 })),
   );
   const watcher: Observer = {
-    // These kernels are never cloned.
+    // These simulations are never cloned, so `clone` can return the same watcher.
     clone: () => watcher,
     noted: (at, _slot, note): void => {
       const said = note as RaftNote;

@@ -1,8 +1,8 @@
 /**
- * Latency of each mode across Mumbai, Delhi and Bengaluru, calculated from the round trips: 30 ms Mumbai-Delhi, 25
- * Mumbai-Bengaluru, 40 Delhi-Bengaluru. Three replicas per city; no jitter, processing time or disk. A level that
- * waits for k replicas takes the k-th shortest round trip, and a payment reads, then writes. Raft takes a round
- * trip to the leader plus the leader's fifth shortest of nine.
+ * Checks each mode's latency across three cities against values calculated from the round trips: 30 ms
+ * Mumbai-Delhi, 25 Mumbai-Bengaluru, 40 Delhi-Bengaluru. Three replicas per city; no jitter, processing time or
+ * disk. A level that waits for k replicas takes the k-th shortest round trip, and a payment reads, then writes.
+ * Raft takes a round trip to the leader, plus the leader's round trip to the fifth nearest of the nine replicas.
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -210,7 +210,10 @@ const EVERYWHERE: Record<Failure, Times> = {
   'Mumbai and Bengaluru apart': [null, 40, null],
   'Delhi and Bengaluru apart': [30, null, null],
 };
-/** 'Mumbai off' is omitted: either remaining city may become leader. */
+/**
+ * Expected Raft latencies for each failure. 'Mumbai off' is omitted, because either remaining city may then become
+ * leader.
+ */
 const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
   'Delhi off': [25, null, 50],
   'Bengaluru off': [30, 60, null],

@@ -7,7 +7,7 @@ import { expect, test, vi } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
 import { fitOf, estimateRows, runExperiment } from '../../src/engine/index.ts';
 import type { Experiment, LatencySpec, Published, Scenario } from '../../src/engine/index.ts';
-import { sample } from '../../src/engine/kernel/delay.ts';
+import { sampleDelay } from '../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
@@ -62,9 +62,8 @@ function wars({ read, write, legs, copies, after }: Model): Outcome {
 
 const dice = new Dice(2012);
 const sampler = (latency: LatencySpec) => (): number =>
-  sample(latency, dice.below(2 ** 32) / 2 ** 32) / 1000;
+  sampleDelay(latency, dice.below(2 ** 32) / 2 ** 32) / 1000;
 
-/** Converts the model's results into expected rows for the engine. */
 function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Published[] {
   const common = { subject: { kind: 'leader-mean' }, tolerance: 0.02 } as const;
   const quantiles = [0.5, 0.9, 0.99].flatMap((share): Published[] =>
@@ -167,7 +166,8 @@ test('the engine matches the WARS model across three datacentres 75 ms apart', (
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Rotate the reader's city once per trial; each trial samples this leg for replica 0 first.
+    // Move the reader to the next city once per trial. Each trial samples the read delay for replica 0 first, so
+    // `to === 0` marks a new trial.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);
@@ -178,7 +178,7 @@ test('the engine matches the WARS model across three datacentres 75 ms apart', (
   expect(differing(scenario.value, rowsOf(predicted, [0]))).toEqual([]);
 });
 
-test('the CLI reports the same freshness and latency as the lab for the same run', () => {
+test('the CLI reports the same freshness and latency as the laboratory panel for the same run', () => {
   const scenario = quorumSystem({
     name: 'told',
     copies: 3,

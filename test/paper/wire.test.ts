@@ -1,4 +1,3 @@
-/** Per-kind message properties used by the network and host queues: cost, size, overload refusal. */
 import { expect, test } from 'vitest';
 import type { Reply, Request } from '../../src/engine/model.ts';
 import type { DynamoMessage, DynamoVersion } from '../../src/engine/protocol/dynamo/types.ts';
@@ -34,7 +33,7 @@ function snapshot(ids: readonly number[]): RaftMessage {
   return { kind: 'install-snapshot', term: 1, round: 1, snapshot: whole, ids, serves: 0 };
 }
 
-test('Raft: heartbeats and votes bypass the host queue, and overload refuses only client requests', () => {
+test('Raft: an overloaded host still handles heartbeats and votes, and refuses only client requests', () => {
   const forward: RaftMessage = { kind: 'forward', request };
   const answer: RaftMessage = { kind: 'forward-reply', id: 5, reply };
   const vote: RaftMessage = { kind: 'request-vote-reply', term: 1, granted: true };
@@ -57,7 +56,7 @@ test('Raft: message size grows with its entries or snapshot versions', () => {
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
 
-test('Dynamo: heartbeats bypass the host queue, and overload refuses only forwarded requests', () => {
+test('Dynamo: an overloaded host still handles heartbeats, and refuses only forwarded requests', () => {
   const on: DynamoMessage = { kind: 'pass-on', request };
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };

@@ -1,6 +1,6 @@
 /**
- * Checks that pinned runs and histories violate exactly their listed consistency models, and that together they
- * separate every adjacent pair of models.
+ * Checks that the fixed example runs and histories violate exactly their listed consistency models, and that for
+ * each adjacent pair of models some example violates only the stronger.
  */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
@@ -21,7 +21,6 @@ test.each(PINNED_RUNS)('$what', ({ run, broken }) => {
   const { rungs } = modelReportOfRun(simulation);
   expect(brokenIn({ rungs } as ModelReport)).toEqual(ordered(broken));
   expect(Object.values(rungs).filter(({ verdict }) => verdict === 'unknown')).toEqual([]);
-  // The run must also round-trip through a share link.
   const playhead = simulation.now;
   const prefixHash = simulation.prefixHash();
   const link = encodeLink({ run, playhead, prefixHash, firstContradiction: null, language: null });
@@ -31,14 +30,13 @@ test.each(PINNED_RUNS)('$what', ({ run, broken }) => {
 test.each(PINNED_HISTORIES)('$what', ({ history, broken }) => {
   const ladder = modelReportOfRecorded(history)!;
   expect(brokenIn(ladder)).toEqual(ordered(broken));
-  // Every violation has a proof.
   for (const model of broken) {
     const { kind, cycle } = ladder.rungs[model].proof!;
     expect(kind === 'thin-air' || cycle.length > 0).toBe(true);
   }
 });
 
-test('diverged replicas violate eventual consistency only once convergence is due', () => {
+test('diverged replicas violate eventual consistency only once they have had time to converge', () => {
   const { records } = imported(litmus('A w x 1'))!;
   const copies = { due: false, converged: false, forgotten: [] };
   const early = modelReportOf(records, { copies });
@@ -47,7 +45,7 @@ test('diverged replicas violate eventual consistency only once convergence is du
   expect(over.rungs.eventual).toMatchObject({ verdict: 'violated', basis: 'state' });
 });
 
-test('the examples satisfy and violate every model, and separate each from its weaker neighbours', () => {
+test('for each model, some example violates it while satisfying the next weaker one', () => {
   const all = [...PINNED_RUNS, ...PINNED_HISTORIES].map(({ broken }) => broken);
   for (const stronger of CONSISTENCY_MODELS) {
     const breaking = all.filter((broken) => broken.includes(stronger));

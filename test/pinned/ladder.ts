@@ -9,7 +9,6 @@ import { ISLAND, check, ms, pay } from '../engine/runs.ts';
 import { litmus } from '../property/litmus.ts';
 
 export interface Pinned {
-  /** Description, used as the test title. */
   readonly what: string;
   readonly broken: readonly ConsistencyModel[];
 }

@@ -1,4 +1,3 @@
-/** Checks that the links in src/ui/panels/tunable/pinned.ts open the pinned runs just before their violation. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';

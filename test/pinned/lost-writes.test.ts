@@ -1,6 +1,6 @@
 /**
- * Pins the lost writes of busy runs. The expected numbers come from rechecking every candidate after every step;
- * the incremental measure must find the same writes at the same times.
+ * Regression test for the lost writes of busy runs. The expected numbers come from a naive recheck of every write
+ * after every step; the incremental measure must find the same writes at the same times.
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';

@@ -24,7 +24,6 @@ function simulated(run: Run): Simulation {
   return simulation;
 }
 
-/** Returns [client, outcome, value read] for each operation. */
 function outcomes({ history, scenario }: Simulation): unknown[][] {
   return history.map(({ client, outcome, seen }: OperationRecord) => [
     scenario.clients[client]!.id,
@@ -59,7 +58,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
   });
 });
 
-test('half-done write: both reads overlap the payment, and the cause is lag, not a partition', () => {
+test('half-done write: the violation is caused by replication lag, not a partition', () => {
   const simulation = simulated(saved('half-done-write'));
   expect(outcomes(simulation)).toEqual([
     ['meera', 'ok', 600],

@@ -1,4 +1,3 @@
-/** Laws of version vectors and of last-writer-wins stamps. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIRST_STAMP, compareStamps, compareVersions } from '../../src/engine/causality/stamp.ts';
@@ -56,7 +55,7 @@ test('swapping the arguments of compare mirrors its result', () => {
   );
 });
 
-test('an advanced vector follows its source and is concurrent with another replica’s advance', () => {
+test('advancing a version vector makes it follow the original and be concurrent with another replica’s advance', () => {
   fc.assert(
     fc.property(vector, fc.nat(3), (from, replica) => {
       const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
@@ -67,7 +66,7 @@ test('an advanced vector follows its source and is concurrent with another repli
   );
 });
 
-test('stamps are totally ordered, and all are greater than FIRST_STAMP', () => {
+test('timestamps are totally ordered, and all are greater than FIRST_STAMP', () => {
   fc.assert(
     fc.property(stamp, stamp, stamp, (a, b, c) => {
       expect(Math.sign(compareStamps(a, b))).toBe(-Math.sign(compareStamps(b, a)) + 0);
@@ -80,7 +79,7 @@ test('stamps are totally ordered, and all are greater than FIRST_STAMP', () => {
   );
 });
 
-test('versions are ordered by stamp, with ties broken by id', () => {
+test('versions are ordered by timestamp, with ties broken by id', () => {
   const dated = (time: number, id: number) => ({ stamp: [time, 0], value: { id } }) as const;
   expect(compareVersions(dated(2, 1), dated(1, 9))).toBeGreaterThan(0);
   expect(compareVersions(dated(1, 9), dated(1, 8))).toBeGreaterThan(0);

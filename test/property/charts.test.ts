@@ -1,4 +1,3 @@
-/** Checks chart data (columns, fault bands, message rates, replica lag) against a recount of the run. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -103,7 +102,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a fault band is open exactly while a fault of its kind is active', () => {
+test('the chart shades a fault’s interval exactly while a fault of that kind is active', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const act: fc.Arbitrary<Intervention> = fc.oneof(
     fc.record({
@@ -158,7 +157,7 @@ test('a fault band is open exactly while a fault of its kind is active', () => {
   );
 });
 
-test('a crash ends a pause band, and restoring a host’s configured clock offset ends a skew band', () => {
+test('the chart’s shading for a pause ends at a crash, and for clock skew when the offset is restored', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

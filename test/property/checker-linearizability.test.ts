@@ -29,7 +29,8 @@ test.each([
   );
 });
 
-// A witness lists a whole update chain only while the checker retains it, so use few operations or no updates.
+// A violation's witness is complete only while the checker still retains the whole chain of updates, so use few
+// operations or no updates.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
@@ -100,7 +101,6 @@ test('checker memory is bounded by concurrency, not history length', () => {
   expect(largest).toBeLessThan(20);
 });
 
-/** Feeds operations on one register to a checker. Completions return the violation kind, if any. */
 class CheckerDriver {
   last: Violation | null = null;
   private readonly checker = new RegisterChecker();
@@ -117,7 +117,6 @@ class CheckerDriver {
     return this.last?.kind;
   }
 
-  /** Adds a CAS with an unknown outcome. */
   unanswered(operation: number, expected: number): void {
     const made = { version: operation, seen: expected };
     this.checker.push({ ...this.base(operation, 'cas'), ...made, type: 'invoke' });
@@ -150,7 +149,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('an operation pending at a violation may return an earlier version without fixing the new state', () => {
+test('an operation pending during a violation does not determine the value from which checking resumes', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -158,7 +157,7 @@ test('an operation pending at a violation may return an earlier version without 
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // The update that was pending throughout may follow either branch.
+  // The update that was pending throughout may have read either branch of the fork.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
@@ -169,7 +168,8 @@ test('rejects a read of a long-overwritten version after its evidence is discard
   // Consecutive ids, as a run assigns them to one client.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // The previous epoch discarded version 8, so it may be the new epoch's initial value.
+  // Checking restarts after a violation, with an unknown initial value. Version 8 was discarded before that, so it
+  // may be that value.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -201,7 +201,7 @@ test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
 ])(
-  'the witness of a fork from a discarded version includes the operation that %s the other branch',
+  'the witness of a fork from a version the checker has discarded includes the operation that %s the other branch',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);

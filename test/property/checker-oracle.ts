@@ -44,7 +44,6 @@ function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   return [...operations.values()].filter((op) => !(op.f === 'read' && op.optional));
 }
 
-/** True if the events have a linearization that starts from version 0. */
 export function linearizable(events: readonly HistoryEvent[]): boolean {
   const operations = operationsOf(events);
   const tried = new Set<string>();

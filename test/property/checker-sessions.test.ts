@@ -1,4 +1,3 @@
-/** Checks session guarantees against a brute-force oracle, and on minimal violating histories. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SessionChecker } from '../../src/engine/checker/sessions.ts';
@@ -114,7 +113,7 @@ describe('session guarantee violations', () => {
     const blame = driver.read(1, 'wallet', INITIAL);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
-      // The writer had read only the wallet's initial version, so no other guarantee is violated.
+      // The writer had read only the wallet's initial version, so writes-follow-reads is not violated too.
     ]);
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });
@@ -143,7 +142,7 @@ describe('session guarantee violations', () => {
     expect(driver.checker.latest(9)).toEqual(driver.found);
   });
 
-  test('cross-client dependencies are checked for the first 32 clients only, and for known writes only', () => {
+  test('dependencies between clients are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
       // A version written before checking began has unknown dependencies.
@@ -183,7 +182,7 @@ describe('histories that session guarantees allow', () => {
     expect(mine).not.toBe(theirs);
   });
 
-  test('the servers’ version order decides between concurrent versions and is reported as the basis', () => {
+  test('the servers’ version order decides a session check between concurrent versions', () => {
     for (const sign of [-1, 0, 1]) {
       const driver = new SessionDriver((a, b) => sign * (a - b));
       driver.update(0, 'wallet', INITIAL);
@@ -222,7 +221,6 @@ const draw: fc.Arbitrary<RandomStep> = fc.record({
   stamp: fc.integer({ min: 1, max: 10_000 }),
 });
 
-/** Generates a random history of a weak store where each version's stamp exceeds its parent's. */
 function random(
   draws: readonly RandomStep[],
   ordered: boolean,
@@ -249,7 +247,7 @@ function random(
       const id = driver.ask(client, op);
       open.set(client, id);
       if (op.f === 'read') continue;
-      // The fractions break ties, so that all versions are ordered.
+      // The fractional parts make every timestamp unique, so that all versions are ordered.
       stamps.set(id, stamp + made[0]!.length * 1e-3 + made[1]!.length * 1e-6);
       made[key]!.push(id);
       continue;
@@ -268,7 +266,6 @@ function random(
   return driver;
 }
 
-/** Lists all session violations by applying the definitions directly. */
 function oracle(records: readonly OperationRecord[], stamps: Map<number, number> | null): string[] {
   const observesVersion = ({ seen, outcome, op }: OperationRecord): boolean =>
     seen !== undefined && op.f !== 'cas' && (outcome === 'ok' || outcome === 'declined');
@@ -376,7 +373,6 @@ test('a checker cloned mid-history reaches the same verdicts as the original', (
   );
 });
 
-/** Replays the records into `history` in their original event order. */
 function replay(history: History, records: readonly OperationRecord[]): void {
   const events: (() => void)[] = [];
   for (const record of records) {

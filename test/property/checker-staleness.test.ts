@@ -11,7 +11,6 @@ import { litmus } from './litmus.ts';
 // Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Computes a read's k- and t-staleness directly from the definition, over the whole history. */
 function definition(
   read: OperationRecord,
   all: readonly OperationRecord[],

@@ -1,4 +1,3 @@
-/** CRDTs converge regardless of the order and duplication of merges. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as counter from '../../src/engine/datatypes/counter/state.ts';

@@ -1,4 +1,3 @@
-/** Expanding crowd settings into clients, without affecting the scenario's own clients. */
 import { describe, expect, test } from 'vitest';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -34,20 +33,23 @@ const INTERVENTIONS: Intervention[] = [
   { kind: 'invoke', at: 3_000_000, client: 'ravi', act: { kind: 'check', key: 'wallet' } },
 ];
 
-describe('a crowd’s effect on existing clients', () => {
+describe('the effect of background clients (a `crowd`) on existing clients', () => {
   test.each([
     ['mumbai', 'cp', '3a4e21590671ba8a'],
     ['mumbai', 'ap', '377d3603c3dc7e84'],
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
-  ] as const)('%s under %s keeps its pinned trace hash without a crowd', (name, mode, hash) => {
-    const simulation = createSimulation(crowded(0, { scenario: name, mode }));
-    simulation.runUntil(60_000_000);
-    expect(simulation.traceHash()).toBe(hash);
-  });
+  ] as const)(
+    '%s under %s keeps its recorded trace hash without background clients',
+    (name, mode, hash) => {
+      const simulation = createSimulation(crowded(0, { scenario: name, mode }));
+      simulation.runUntil(60_000_000);
+      expect(simulation.traceHash()).toBe(hash);
+    },
+  );
 
   test.each(['cp', 'ap'] as const)(
-    'under %s, adding a crowd leaves existing clients’ random draws unchanged',
+    'under %s, adding background clients leaves existing clients’ random draws unchanged',
     (mode) => {
       const randomDraws = (size: number): Map<string, number> => {
         const drawn = new Map<string, number>();
@@ -61,14 +63,14 @@ describe('a crowd’s effect on existing clients', () => {
       const [alone, among] = [randomDraws(0), randomDraws(12)];
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-      // Access-link draws of clients 0 and 1, keyed by (client, from, to, ...).
+      // The random latency draws for the access links of clients 0 and 1, keyed by (client, from, to, ...).
       const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
       expect(access.length).toBeGreaterThanOrEqual(4);
       expect(access.filter((key) => !among.has(key))).toEqual([]);
     },
   );
 
-  test('the scenario’s own clients come first, and the crowd does not use their wallet', () => {
+  test('background clients do not use the wallet of the scenario’s own clients', () => {
     const simulation = createSimulation(crowded(12, { mode: 'ap', interventions: INTERVENTIONS }));
     simulation.runUntil(20_000_000);
     const { clients, services } = simulation.scenario;
@@ -80,7 +82,7 @@ describe('a crowd’s effect on existing clients', () => {
   });
 });
 
-describe('crowd clients', () => {
+describe('background clients', () => {
   test('every wallet is used from both the south and the north sites', () => {
     const simulation = createSimulation(crowded(12, { mode: 'ap' }));
     simulation.runUntil(30_000_000);
@@ -126,13 +128,13 @@ describe('crowd clients', () => {
     ]);
   });
 
-  test('expanding a crowd is idempotent', () => {
+  test('expanding a `crowd` setting into clients is idempotent', () => {
     const once = expandCrowd({ ...mumbai, crowd: { ...mumbai.crowd!, size: 12 } });
     expect(expandCrowd(once)).toEqual(once);
   });
 });
 
-describe('a share link with a crowd of 200', () => {
+describe('a share link with 200 background clients', () => {
   test.each(['cp', 'ap', 'tunable'] satisfies Mode[])(
     'round-trips in under 100 characters under %s',
     (mode) => {
@@ -146,7 +148,7 @@ describe('a share link with a crowd of 200', () => {
   );
 });
 
-describe('crowd validation', () => {
+describe('validation of the `crowd` (background client) settings', () => {
   test.each([
     [{ size: 257 }, 'out-of-range', 'crowd.size'],
     [{ size: 255 }, 'too-large', 'crowd.size'],
@@ -179,7 +181,7 @@ describe('crowd validation', () => {
     });
   });
 
-  test('rejects a setting that makes the crowd too large', () => {
+  test('rejects a setting that asks for too many background clients', () => {
     expect(resolveScenario(crowded(300))).toMatchObject({
       ok: false,
       problem: { path: 'crowd.size' },

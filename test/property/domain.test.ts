@@ -1,4 +1,3 @@
-/** Domain invariant checkers, on violating, near-miss and random histories. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeBank } from '../../src/engine/checker/domain/bank.ts';
@@ -23,7 +22,6 @@ const operationsFrom = (...rows: readonly Row[]): RecordedOperation[] =>
       key: null,
     })),
   );
-/** Rows for an operation that completes before the next event. */
 const once = (process: number, f: string, asked: unknown, answered: unknown = asked): Row[] => [
   [process, 'invoke', f, asked],
   [process, 'ok', f, answered],
@@ -63,7 +61,8 @@ describe('bank invariant', () => {
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // A missing account counts as no deviation; of equal deviations the first is the worst.
+    // When choosing the worst violation, a missing account counts as a deviation of 0, and the first of equal
+    // deviations wins.
     const missing = once(1, 'read', null, { a: 50, b: 50 });
     const less = once(1, 'read', null, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -82,7 +81,7 @@ describe('bank invariant', () => {
     expect(judgeBank(init, missing).first).toMatchObject({ kind: 'missing', of: 'c' });
   });
 
-  test('a transfer of unknown outcome preserves the total; without reads the verdict is unknown', () => {
+  test('a transfer of unknown outcome must still preserve the total', () => {
     const row: Row = [1, 'invoke', 'transfer', move('a', 'b', 10)];
     expect(judgeBank(init, operationsFrom(row)).verdict).toBe('unknown');
     const later = operationsFrom(
@@ -102,7 +101,7 @@ describe('bank invariant', () => {
       ...once(2, 'read', null, { a: 50, b: 50, c: 1 }),
     );
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // Even 40 transfers have too many half-applied combinations to search.
+    // Even 40 transfers have too many half-applied combinations to search, so none is blamed.
     const few = operationsFrom(
       ...transfers.slice(0, 40).flat(),
       ...once(2, 'read', null, { ...init, c: 1 }),

@@ -1,4 +1,3 @@
-/** Editor drafts reproduce their source run, and no edit leaves a dangling reference. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN, createSimulation, typicalOf } from '../../src/engine/index.ts';
@@ -33,7 +32,7 @@ import { decodeLink } from '../../src/share/link.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 
-/** 'upi-evening' is omitted: it only adds banks and a crowd that makes validation slow. */
+/** 'upi-evening' is omitted: it only adds banks and background clients, which make validation slow. */
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
 const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraft()];
 
@@ -153,7 +152,7 @@ test('renaming a bank service updates its customers’ addresses', () => {
 
 test('a rename keeps the draft valid and is reversible', () => {
   for (const scenario of SOUND) {
-    // Paytm's remaining clients and keys are all alike.
+    // Rename only Paytm's first 12 items of each kind, since its remaining clients and keys are all alike.
     const most = scenario.name === 'paytm' ? 12 : Infinity;
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
       for (const { id } of scenario[LISTS[what]].slice(0, most)) {
@@ -164,7 +163,7 @@ test('a rename keeps the draft valid and is reversible', () => {
     }
     const service = Object.keys(scenario.services)[0]!;
     for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
-      // Keep the bank prefix of the address.
+      // Keep the key's bank prefix (`bank:`) and rename only the part after it.
       const name = key.replace(/[^:]*$/, 'purse');
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
@@ -190,7 +189,6 @@ test('removing a host or wallet from a service reassigns its clients', () => {
       expect(problemsOf(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
       expect(left.clients).toHaveLength(scenario.clients.length);
     }
-    // An unchanged host list moves no client.
     expect(withHosts(scenario, service, hosts)).toEqual(scenario);
   }
   const paid = draftFromRun(runOf({ interventions: [pay(ms(1200), 'asha', 100)] }))!;
@@ -222,7 +220,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     ['south', 2],
     ['north', 4],
   ]);
-  // Links are selected one at a time, so an intermediate selection may partition nothing.
+  // The user selects a cut's links one at a time, so an intermediate selection may partition nothing.
   const cutting = (before: Scenario, fibres: string[]) =>
     syncCutSides(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
   const one = cutting(mumbai, ['harbour']);
@@ -233,7 +231,8 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // Groups that the author wrote differently from the actual sides stay unchanged.
+  // Without an edit, a cut's declared groups stay unchanged, even if they differ from the sides that it really
+  // creates.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 
@@ -248,7 +247,6 @@ test('the three-city template has the India scenario’s latencies and one parti
     [1, 2],
     [1, 2],
   ]);
-  // A second link between the same sites gets a new id.
   const [again] = [defaultLink(cities, 'mumbai', 'delhi')];
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
@@ -303,7 +301,6 @@ test('removing one of two services moves its clients to the other', () => {
   }
   expect(withoutService(two, 'shop').timeline).toEqual(timeline);
   expect(problemsOf(withServiceOf(two, clients[0]!.id, 'shop'))).toEqual([]);
-  // The last service cannot be removed.
   expect(withoutService(RICH, 'main')).toBe(RICH);
 });
 

@@ -1,4 +1,3 @@
-/** Logic of the faults panel: intervention texts, host-pair grouping, and storm hit testing. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
@@ -162,7 +161,7 @@ it('a setting intervention’s path parses back, and a loss rate keeps six decim
   );
 });
 
-it('a storm covers exactly the cables within its radius', () => {
+it('the draggable storm affects exactly the cables within its radius', () => {
   const signs = HOSTS.map((host) => ({ host, name: host, shortName: host, value: '600' }));
   const layout = layOut(MUMBAI, { width: 704, height: 659 }, signs, 'wide');
   const at = fc.record({
@@ -174,7 +173,8 @@ it('a storm covers exactly the cables within its radius', () => {
       const under = fibresUnder(layout, middle, radius);
       for (const { fibre, points } of layout.cables) {
         const nearest = Math.min(...points.map((point) => distance(point, middle)));
-        // The curve can be closer between two sample points, by at most half their spacing.
+        // `nearest` is measured at sample points. The curve can be closer between two of them, by at most half
+        // their spacing, hence the margin.
         if (nearest <= radius) expect(under).toContain(fibre);
         if (nearest > radius + 12) expect(under).not.toContain(fibre);
       }

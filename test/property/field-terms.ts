@@ -11,6 +11,5 @@ const TERMS = `
   .toSorted((a, b) => b.length - a.length);
 const TERM = new RegExp(`\\b(?:${TERMS.join('|')})\\b`, 'gi');
 
-/** True if the label consists only of such terms, so there is nothing to translate. */
 export const isOnlyTerms = (text: string): boolean =>
   !/[a-z]/i.test(text.replaceAll(TERM, '')) && /[a-z]/i.test(text);

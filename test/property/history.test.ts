@@ -57,7 +57,7 @@ const invocation = (ordinal: number, op: Operation) => ({
 });
 const PAY: Operation = { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 400 } };
 
-test('a completion in one branch does not show in the other', () => {
+test('completing an operation in a cloned history does not affect the original', () => {
   const history = new History();
   history.invoke(invocation(0, PAY));
   const branch = history.clone();

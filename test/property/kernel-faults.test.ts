@@ -1,4 +1,3 @@
-/** Kernel-level faults: blocks, holds, pauses, clock skew, slow disks, link changes and storms. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
@@ -41,7 +40,6 @@ function two(
   };
 }
 
-/** Runs the kernel and returns its log without the start and send lines. */
 function eventLines(stage: KernelSetup, until = 10_000): string[] {
   const { kernel, watcher } = startKernel(stage);
   kernel.runUntil(until);
@@ -183,7 +181,7 @@ test('clock skew affects `now` but never `steady`', () => {
   ]);
 });
 
-test('a slow disk delays syncs that start after it; a sync in progress finishes after recovery', () => {
+test('a slow disk delays only the syncs that start while it is slow', () => {
   const writer: ReplicaScript = (_state, input, out) => {
     if (input.kind === 'started') for (const at of [10, 500, 900]) out.setTimer(`w/${at}`, at, at);
     if (input.kind !== 'timeout') return;
@@ -234,7 +232,7 @@ test('an in-flight message keeps its route and is delayed by a later link that h
   ]);
 });
 
-test('a storm slows messages, flaps the link for whole windows, and expires', () => {
+test('a storm makes a link slow and intermittently down until it expires', () => {
   const instants = Array.from({ length: 400 }, (_, i) => 1000 + i * 5000);
   const stormy = two(instants, [storm(1_000_000, 1_000_000)]);
   const { kernel, watcher } = startKernel(stormy);
@@ -252,7 +250,8 @@ test('a storm slows messages, flaps the link for whole windows, and expires', ()
     const window = Math.floor(sentAt / FLAP_WINDOW);
     if (isStormy) died.set(window, [...(died.get(window) ?? []), death ? 'died' : 'lived']);
   }
-  // 5 windows of 40 messages. A flapping window drops all of them, any other about 5 %.
+  // 5 time windows of 40 messages each. In a window when the link is down all are dropped; in any other, about 5
+  // %.
   const shares = [...died.values()].map(
     (fates) => fates.filter((fate) => fate === 'died').length / fates.length,
   );
@@ -289,7 +288,6 @@ test('under random faults, every sent message is delivered, dropped or waiting',
         const { sent, delivered, lost } = kernel.messages;
         const waiting = kernel.flights(0);
         expect(sent).toBe(delivered + lost + waiting.length);
-        // A message may only be waiting on an active hold or pause.
         const isHeld = kernel.pairs('hold').length > 0 || kernel.replicas[1]!.paused;
         expect(waiting.every(({ fate }) => fate === 'waiting')).toBe(true);
         if (!isHeld) expect(waiting).toEqual([]);

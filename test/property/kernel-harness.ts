@@ -1,4 +1,3 @@
-/** Kernel test harness: scripted replicas and clients, and an observer that logs every event. */
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../src/engine/kernel/kernel.ts';
 import type { ClientOut, ClientPort, Flight, Observer } from '../../src/engine/kernel/ports.ts';
@@ -16,11 +15,9 @@ import { FibreNetwork } from '../../src/engine/network/fibre-network.ts';
 
 export interface ScriptedState {
   readonly self: number;
-  /** The journal that the replica booted from. */
   readonly booted: readonly { readonly kind: string }[];
   steps: number;
 }
-/** A scripted replica's step function. */
 export type ReplicaScript = (
   state: ScriptedState,
   input: Input<ProtocolTypes>,
@@ -33,7 +30,6 @@ export interface ScriptedMessage {
   readonly messageClass?: MessageClass;
 }
 
-/** A protocol whose replicas run the script in their config. */
 export const scriptedProtocol: Protocol<ProtocolTypes> = {
   name: 'puppets',
   agreesBy: 'log',
@@ -63,7 +59,6 @@ export const scriptedProtocol: Protocol<ProtocolTypes> = {
   hintsFor: () => [],
 };
 
-/** Logs each kernel event as a line that starts with its time. */
 export class LoggingObserver implements Observer {
   readonly lines: string[];
   readonly flights: Flight[] = [];
@@ -223,7 +218,6 @@ export function at(plan: Readonly<Record<number, ReplicaScript>>): ReplicaScript
   return (state, input, out) => {
     if (input.kind === 'started') {
       for (const instant of Object.keys(plan).map(Number)) {
-        // A restarted replica skips the times that have passed.
         if (instant > input.now)
           out.setTimer(`at/${instant}`, instant - input.now, instant - input.now);
       }
@@ -240,7 +234,6 @@ export function lines(
   kernel.runUntil(t);
   return watcher.lines;
 }
-/** Builds a journal record or a message of this kind. */
 export const record = (kind: string): { kind: string } => ({ kind });
 
 /** Builds a replica script that sends message `m<time>` to `to` at each of these times. */
@@ -260,7 +253,6 @@ export const cut = (at: number, fibre: number, where?: number): ResolvedInterven
   fibres: [fibre],
   ...(where !== undefined && { where: [where] }),
 });
-/** Sets a link's loss rate to 1 (`all`) or 0 at time `at`. */
 export const loses = (at: number, fibre: number, all: boolean): ResolvedIntervention => ({
   kind: 'set',
   at,

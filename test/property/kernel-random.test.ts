@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { expected, sample } from '../../src/engine/kernel/delay.ts';
+import { expected, sampleDelay } from '../../src/engine/kernel/delay.ts';
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { uniformInteger, KeyedRandom, mixHash, purpose } from '../../src/engine/kernel/random.ts';
 import { exp, ln, power } from '../../src/engine/kernel/exact-math.ts';
@@ -110,7 +110,6 @@ test('draws for adjacent keys are uniform and independent', () => {
   for (let i = 0; i < count; i++) {
     const value = draws.uniform(purpose('p'), 3, 0, 1, 2, i, 0);
     expect(value >= 0 && value < 1).toBe(true);
-    // Count pairs of consecutive draws on a 16 by 16 grid.
     cells[Math.floor(value * 16) * 16 + Math.floor(previous * 16)]!++;
     previous = value;
   }
@@ -162,7 +161,7 @@ const unit = fc.nat(2 ** 32 - 1).map((x) => x / 2 ** 32);
 test('a sampled delay is a whole number of microseconds and monotonic in the draw', () => {
   fc.assert(
     fc.property(simple, unit, unit, (delay, a, b) => {
-      const [low, high] = [sample(delay, Math.min(a, b)), sample(delay, Math.max(a, b))];
+      const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
       expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
       expect(low).toBeLessThanOrEqual(high);
     }),
@@ -181,7 +180,7 @@ test('a delay’s sample mean matches the expected value used for routing', () =
   for (const delay of delays) {
     let sum = 0;
     for (let i = 0; i < 20_000; i++) {
-      sum += sample(delay, draws.uniform(purpose('p'), 0, 0, 0, 0, i, 0));
+      sum += sampleDelay(delay, draws.uniform(purpose('p'), 0, 0, 0, 0, i, 0));
     }
     expect(relative(sum / 20_000, expected(delay))).toBeLessThan(0.03);
   }
@@ -195,6 +194,6 @@ test('a mixture samples each part in proportion to its weight', () => {
       { weight: 1, of: { kind: 'constant', micros: 2 } },
     ],
   };
-  const drawn = [0, 0.25, 0.7499, 0.7501, 1 - 2 ** -32].map((draw) => sample(delay, draw));
+  const drawn = [0, 0.25, 0.7499, 0.7501, 1 - 2 ** -32].map((draw) => sampleDelay(delay, draw));
   expect(drawn).toEqual([1, 1, 1, 2, 2]);
 });

@@ -14,7 +14,6 @@ import type {
 
 const END = 60_000;
 
-/** A replica that uses every kernel feature: timers, messages, disk writes and client replies. */
 const chatter: ReplicaScript = (state, input, out) => {
   switch (input.kind) {
     case 'started':
@@ -84,7 +83,6 @@ const cases = {
   interventions: fc.array(intervention, { maxLength: 25 }),
 };
 
-/** Runs the kernel to END and returns its observable state. */
 function finish(kernel: Kernel): unknown {
   kernel.runUntil(END);
   const { events, messages, cuts, replicas } = kernel;
@@ -106,7 +104,6 @@ test('a clone taken at any time ends in the same state as an uninterrupted run',
           kernel.runUntil(stop);
           const left = kernel;
           kernel = kernel.clone();
-          // Running the original ahead must not affect its clone.
           expect(finish(left)).toEqual(expected[0]);
         }
         expect(finish(kernel)).toEqual(expected[0]);
@@ -117,7 +114,6 @@ test('a clone taken at any time ends in the same state as an uninterrupted run',
   );
 });
 
-/** Returns the logs of the kernel's observer and clients. */
 function logsOf(kernel: Kernel): unknown[] {
   return [
     (kernel.observers[0] as LoggingObserver).lines,
@@ -182,7 +178,7 @@ test('a clone diverges exactly at its own intervention, which does not affect th
   expect(fork.traceHash()).not.toBe(kernel.traceHash());
 });
 
-test('the trace hash has 16 hex digits, starts with the prefix hash, and differs by seed', () => {
+test('the trace hash has 16 hex digits and differs by seed', () => {
   const hashes = Array.from({ length: 50 }, (_, seed) => {
     const { kernel } = startKernel(setupOf(seed, []));
     kernel.runUntil(END);
@@ -193,7 +189,6 @@ test('the trace hash has 16 hex digits, starts with the prefix hash, and differs
   expect(new Set(hashes).size).toBe(50);
 });
 
-/** Records every random draw of a run by key, asserting that a repeated key repeats its value. */
 function recordDraws(stage: KernelSetup): Map<string, number> {
   const draws = new Map<string, number>();
   const recorder = ({ purpose, key, value }: RecordedDraw): void => {
@@ -205,7 +200,7 @@ function recordDraws(stage: KernelSetup): Map<string, number> {
   return draws;
 }
 
-test('runs with the same seed draw the same value per key, despite different traffic and faults', () => {
+test('runs with the same seed get the same random value for each draw key, despite different traffic and faults', () => {
   const quiet: ReplicaScript = (state, input, out) => {
     // Like `chatter`, but answers each ping with two pongs.
     if (input.kind === 'deliver' && (input.message as ScriptedMessage).kind === 'ping') {
@@ -222,7 +217,6 @@ test('runs with the same seed draw the same value per key, despite different tra
   expect(shared.length).toBeGreaterThan(200);
   expect(shared.filter((key) => first.get(key) !== second.get(key))).toEqual([]);
   expect(second.size).toBeGreaterThan(shared.length);
-  // A different seed gives different draws.
   const other = recordDraws(setupOf(12, []));
   const common = [...first.keys()].filter((key) => other.has(key));
   expect(common.length).toBeGreaterThan(200);
@@ -251,7 +245,7 @@ test('no two messages share a latency draw, however their causal chains branch a
     recorder,
   });
   kernel.runUntil(END);
-  // 6 + 36 + 216 + 1296 messages, some crossing two links.
+  // 6 + 36 + 216 + 1296 messages over the four hops.
   expect(kernel.messages.sent).toBe(1554);
   expect(new Set(keys).size).toBe(keys.length);
 });

@@ -14,7 +14,6 @@ import {
 } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 
-/** Runs the kernel with streams enabled and returns its log without the step lines. */
 const eventLines = (
   stage: Partial<KernelSetup> & { readonly acts: readonly ReplicaScript[] },
   until = 20_000_000,
@@ -147,7 +146,7 @@ test('a lost client request is retransmitted and answered', () => {
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 
-test('datagrams are not retransmitted, and without random loss streams give the same trace', () => {
+test('datagrams are not retransmitted', () => {
   const acts = [sender(1, 1000, 5000), sender(0, 1000)];
   const interventions = lossy(2000);
   const gone = eventLines({ acts, interventions, inStreams: false });

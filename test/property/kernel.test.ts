@@ -21,7 +21,7 @@ import type { ReplicaScript } from './kernel-harness.ts';
 
 const DISK = { kind: 'constant', micros: 500 } as const;
 
-test('replicas start at time 0 in slot order and see their host’s clock offset', () => {
+test('replicas start in order at time 0 and see their host’s clock offset', () => {
   const clocks: number[] = [];
   const act: ReplicaScript = (state, input) => void clocks.push(state.self, input.now);
   expect(lines({ acts: [act, act], clockOffset: -70 })).toEqual([
@@ -117,7 +117,7 @@ test('a persist without wait does not delay sends, and a crash before its sync l
   expect(kernel.replicas[0]!.journal).toEqual([]);
 });
 
-test('a crash drops unsynced records and waiting sends, and a restart boots from the synced journal', () => {
+test('a crash loses unsynced journal records and the sends that were waiting for them', () => {
   const booted: unknown[] = [];
   const act: ReplicaScript = (state, input, out) => {
     if (input.kind === 'started')
@@ -134,7 +134,8 @@ test('a crash drops unsynced records and waiting sends, and a restart boots from
         o.persist(record('b'));
         o.send(1, record('never'));
       },
-      // Reuses the lost record's journal position, which must not release the dropped send.
+      // This record reuses the lost record's journal position; syncing it must not release the send that the crash
+      // dropped.
       4000: (_s, _i, o) => {
         o.persist(record('c'));
         o.send(1, record('again'));
@@ -362,7 +363,7 @@ test('interventions run in list order, before other events of the same microseco
     ],
   });
   kernel.runUntil(150);
-  // Interventions added mid-run follow the scenario's at the same time.
+  // An intervention added mid-run comes after the scenario's own interventions for the same time.
   kernel.intervene({ kind: 'invoke', at: 200, client: 0, act: { slot: 0, id: 2 } });
   kernel.intervene(restart(200, 0));
   expect(kernel.nextAt()).toBe(200);
@@ -395,7 +396,7 @@ test('intervening in the past or starting twice throws', () => {
   expect(kernel.nextAt()).toBe(Infinity);
 });
 
-test('a client alarm fires at the requested time', () => {
+test('a client’s timer fires at the requested time', () => {
   const { kernel, clients } = startKernel({
     sites: 1,
     acts: [idle],

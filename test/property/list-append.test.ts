@@ -1,4 +1,3 @@
-/** The list-append checker accepts serializable histories and names the anomaly in others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isolationOf } from '../../src/engine/checker/serial/judge.ts';
@@ -28,7 +27,10 @@ const plans = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-/** Executes plans on a strictly serializable store: each takes effect between its call and its end. */
+/**
+ * Executes planned transactions on a strictly serializable store: each takes effect between its invocation and its
+ * completion.
+ */
 function execute(all: readonly Plan[]): RecordedTransaction[] {
   const lists = new Map<string, number[]>();
   const free = new Map<number, number>();

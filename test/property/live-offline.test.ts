@@ -58,7 +58,6 @@ const runs = fc.record({
   faults: fc.array(fault, { minLength: 1, maxLength: 3 }),
 });
 
-/** Returns the index of the first event that the online checker flags, or null. */
 function foundLive(simulation: Simulation): number | null {
   const checker = new LinearizabilityChecker();
   const found = eventsOf(simulation.history).find((event) => checker.push(event) !== null);

@@ -1,4 +1,3 @@
-/** Once replicas converge, the reported lost writes must add up to the missing money. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -16,13 +15,11 @@ const pay = (at: number, client: string, amount: number): Intervention => {
   const change = { kind: 'pay', amount } as const;
   return { kind: 'invoke', at, client, act: { kind: 'change', key: WALLET, change } };
 };
-/** Crashes the host and restarts it one second later. */
 const crashBriefly = (at: number, host: string): Intervention[] => [
   { kind: 'crash', at, host },
   { kind: 'restart', at: at + SECOND, host },
 ];
 
-/** Runs the interventions to convergence and checks the lost writes against the final balance. */
 function played(planned: readonly Intervention[], settings: Run['settings'] = [], seed = 1) {
   const interventions = planned.toSorted((a, b) => a.at - b.at);
   const run = { scenario: 'mumbai', mode: 'ap', settings, seed, interventions } as const;
@@ -45,7 +42,7 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
 
 test('the final balance reflects exactly the acknowledged payments not reported as lost', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
-  // Few distinct times, so that payments conflict and chain during the same partition.
+  // Use few distinct times, so that payments during the same partition conflict with or build on each other.
   const moment = fc
     .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(30_000))
     .map(([second, later]) => second * SECOND + later);

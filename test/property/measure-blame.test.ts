@@ -1,4 +1,3 @@
-/** Checks on full runs that violations are attributed to clock skew or a bug only if there is one. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -100,7 +99,7 @@ test('a lost write held only by a fallback replica is attributed to a concurrent
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('an older hint served by a fallback replica after handoff is attributed to a crash, not skew', () => {
+test('a stale read served from a fallback replica’s old hint is attributed to the owner’s crash, not to skew', () => {
   const settings = [
     { path: 'services.main.dynamo.n', value: 2 },
     { path: 'services.main.readRepair', value: 'off' },

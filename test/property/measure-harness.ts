@@ -1,6 +1,6 @@
 /**
- * Harness for the measures: three last-writer-wins replicas in a row, one client each, with every message
- * delivered or dropped by the test. Covers cases that full runs rarely reach.
+ * Harness for testing the engine's metrics: three last-writer-wins replicas in a row, one client each, with every
+ * message delivered or dropped by the test. Covers cases that full runs rarely reach.
  */
 import { wallet } from '../../src/engine/datatypes/wallet/record.ts';
 import { History } from '../../src/engine/history/recorder.ts';
@@ -192,7 +192,6 @@ export class MeasureHarness {
     return id;
   }
 
-  /** Runs a read on the client's own replica and returns the version read. */
   check(client: number): VersionId {
     const op: Operation = { f: 'read', key: KEY };
     const id = this.invoke(client, op);

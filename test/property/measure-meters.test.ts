@@ -1,4 +1,3 @@
-/** Checks each displayed metric against a recount of the history or the replica states. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -57,7 +56,7 @@ class Witness implements Observer {
   }
 
   invoked(_now: number, slot: number, request: Request): void {
-    // In the Mumbai scenario, slots 0 and 1 are in the south and the other three in the north.
+    // In the Mumbai scenario, replicas 0 and 1 are in the south and the other three in the north.
     const side = (at: number): boolean => at < 2;
     const reached = this.replicas().filter(
       (view) => view.up && (!this.isCut() || side(view.slot) === side(slot)),
@@ -139,7 +138,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const sticky = received.filter((record) => record.replica !== 2 || !bkcDown(record));
       expect(meters.formal.sticky).toEqual(counted(sticky));
 
-      // Each count must cover exactly the operations that carry its mark.
       const marked = (mark: number): OperationRecord[] =>
         history.filter((_, index) => (meters.marks[index]! & mark) !== 0);
       expect(marked(MARK.total)).toEqual(received);
@@ -168,7 +166,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-/** Recounts divergence: compares each key on each live replica with the newest version. */
 function recountDivergence({ replicas, scenario }: Simulation): unknown {
   const behind = new Set<number>();
   const differing: unknown[] = [];
@@ -265,7 +262,7 @@ test('samples stay bounded in number and evenly spaced, also in an independent c
   );
 });
 
-test('the first session violation is retained as evidence, and each violating read is marked', () => {
+test('the first session guarantee violation is retained as evidence', () => {
   // A client pays, then moves to a replica that cannot receive the payment.
   const run = {
     scenario: 'mumbai',
@@ -295,7 +292,7 @@ test('the first session violation is retained as evidence, and each violating re
   expect(sessions.latest).toContainEqual(status.first);
 });
 
-test('operation marks of a clone and its original are independent', () => {
+test('the per-operation flags of a clone and its original are independent', () => {
   const { simulation } = watched('ap');
   const anyOpen = (): boolean => simulation.history.some(({ outcome }) => outcome === null);
   for (let at = 13 * SECOND; !anyOpen(); at += 1000) simulation.runUntil(at);
@@ -307,7 +304,6 @@ test('operation marks of a clone and its original are independent', () => {
   simulation.runUntil(25 * SECOND);
   expect(simulation.measures().marks).toEqual(copy.measures().marks);
   expect(simulation.measures().marks.subarray(0, snapshot.length)).not.toEqual(snapshot);
-  // Marks returned earlier are a snapshot and must not change.
   expect(before).toEqual(snapshot);
 });
 

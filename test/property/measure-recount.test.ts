@@ -79,7 +79,6 @@ test('quantiles use the nearest-rank method', () => {
   expect([nearestRankQuantile([7], 0.5), nearestRankQuantile([7], 0.99)]).toEqual([7, 7]);
 });
 
-/** Decodes each number into a read, a payment or a replication message, and applies it. */
 function play(harness: MeasureHarness, ns: readonly number[]): void {
   for (const n of ns) {
     const slot = n % 3;
@@ -98,7 +97,6 @@ function play(harness: MeasureHarness, ns: readonly number[]): void {
   }
 }
 
-/** Recomputes the expected measures from the history. */
 function expected(harness: MeasureHarness) {
   const checker = new LinearizabilityChecker();
   const violations = eventsOf(harness.history.records).flatMap(
@@ -146,7 +144,8 @@ test('total, sticky and majority availability each count only their qualifying r
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
-  // Received by a live replica that can reach only itself, 1 of 3.
+  // This request is received by a live replica that can reach only itself, 1 of 3, so it does not count for
+  // majority availability.
   harness.pay(0);
   // The replica is live but never receives the request, so no system could have replied.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });

@@ -1,4 +1,3 @@
-/** Checks the metrics of Raft and Dynamo runs with partitions and crashes against a recount. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -105,7 +104,6 @@ test('metrics match a recount of the history under random faults', () => {
       const { total, sticky, majority } = measures.formal;
       expect(sticky.closed).toBeLessThanOrEqual(measures.operations.invoked);
       expect(majority.closed).toBeLessThanOrEqual(total.closed);
-      // CP mode must have no violations, stale reads or lost writes.
       if (shape.mode === 'cp') {
         expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
       }
@@ -183,7 +181,6 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
         { kind: 'heal', at: 4 * SECOND, fibres: scenario.cuts[0]!.fibres },
       ],
     });
-    // Run until the replicas agree again.
     simulation.runUntil(4.5 * SECOND);
     while (!simulation.measures().agree) simulation.runUntil(simulation.nextAt());
     const { lostWrites } = simulation.measures();
@@ -195,7 +192,7 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A lost payment stays listed even if its client pays again from the version that replaced it.
+        // A lost payment stays listed as lost even if its client pays again from the version that replaced it.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

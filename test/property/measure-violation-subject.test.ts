@@ -1,4 +1,3 @@
-/** Each violation names a reader and a version that the reader missed but could have seen. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
@@ -6,7 +5,7 @@ import { INITIAL, LinearizabilityChecker } from '../../src/engine/index.ts';
 import { readerOf } from '../../src/engine/measure/violation-subject.ts';
 import { historyOf } from './history-records.ts';
 
-test('a violation’s reader saw another version, and the missed write began before the reply', () => {
+test('a violation names a reader and a write that the reader really missed', () => {
   const counts = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
   fc.assert(

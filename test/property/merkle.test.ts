@@ -1,4 +1,3 @@
-/** Checks the Merkle tree exchange against a brute-force comparison of all entries. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hashIntegers, hashText32 } from '../../src/engine/causality/hash.ts';

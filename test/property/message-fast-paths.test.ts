@@ -1,4 +1,3 @@
-/** The kernel's fast paths for messages give the same results as the general path. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -32,7 +31,6 @@ test('lazily computed routes equal eagerly planned ones', () => {
   }
 });
 
-/** Checks each `protocol.numbers` result against the message's fields and returns the kinds covered. */
 function checkNumbers(run: Run, until: number): string[] {
   const covered = new Set<string>();
   const wrong: unknown[] = [];

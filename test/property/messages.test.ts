@@ -1,4 +1,3 @@
-/** The three language catalogues: matching keys, number formats and banned words. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadTexts } from '../../src/ui/base/load-system.ts';
@@ -19,7 +18,6 @@ import { isOnlyTerms } from './field-terms.ts';
 
 const MICROS = 4_200_000;
 
-/** A sample value for every message parameter. */
 const PARAMETERS = {
   payer: 'Asha',
   term: 3,
@@ -157,7 +155,7 @@ const PARAMETERS = {
   values: 'cp, ap',
   editor: 'x',
   others: '2',
-  // Parameters of the result summaries of the example systems.
+  // Parameters of the case studies' result summaries.
   likes: 8100,
   lost: 0,
   seats: 90,
@@ -199,7 +197,6 @@ const PARAMETERS = {
 
 type Leaf = string | ((parameters: typeof PARAMETERS) => string);
 
-/** Renders every message, passing PARAMETERS to those that are functions. */
 function sentences(node: unknown, path = ''): [path: string, kind: string, text: string][] {
   if (typeof node === 'object' && node !== null) {
     return Object.entries(node).flatMap(([key, child]) =>
@@ -275,7 +272,7 @@ describe('catalogues', () => {
     }
   });
 
-  it('Hinglish and English use Latin script, except for the app’s other name and the language button', () => {
+  it('Hinglish and English use Latin script, except for the app’s Hindi name and the language button', () => {
     for (const id of ['en', 'hi-Latn'] as const) {
       const devanagari = of(id).filter(([, , text]) => /[ऀ-ॿ]/.test(text));
       expect(devanagari.map(([path]) => path).toSorted()).toEqual([
@@ -285,7 +282,7 @@ describe('catalogues', () => {
     }
   });
 
-  it('the opening is translated into Hindi and Hinglish', () => {
+  it('the guided intro is translated into Hindi and Hinglish', () => {
     const english = new Map(of('en').map(([path, , text]) => [path, text]));
     for (const id of ['hi-Latn', 'hi'] as const) {
       const beats = of(id).filter(([path]) =>
@@ -345,7 +342,7 @@ describe('display names', () => {
   });
 });
 
-describe('problem messages', () => {
+describe('validation error messages', () => {
   it('include the field and parameters, even for an unknown kind', async () => {
     const problems = await loadProblems('en');
     const rendered = (kind: string, field: string, parameters = {}) =>

@@ -1,4 +1,3 @@
-/** Checks that the consistency models' verdicts agree with each other and with their lattice. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { modelReportOf, modelReportOfRecorded } from '../../src/engine/checker/model-report.ts';
@@ -54,7 +53,7 @@ describe('consistency model lattice', () => {
   });
 });
 
-test('on random histories, a satisfied model implies all weaker ones, and many pairs are separated', () => {
+test('on random histories, satisfying a model implies satisfying all weaker ones', () => {
   const apart = new Set<string>();
   fc.assert(
     fc.property(numbers, fc.nat(2), (drawn, lies) => {
@@ -82,6 +81,7 @@ test('on random histories, a satisfied model implies all weaker ones, and many p
     }),
     { numRuns: RUNS },
   );
-  // The rarest pair takes about 10,000 histories; test/pinned/ladder.ts has an example of each.
+  // Expect only some pairs of models to be told apart: the rarest takes about 10,000 histories.
+  // test/pinned/ladder.ts has an example of each.
   expect(apart.size).toBeGreaterThan(10);
 });

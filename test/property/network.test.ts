@@ -5,7 +5,6 @@ import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
 import { crash, cut, heal, idle, startKernel, sender } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 
-/** Runs the kernel to the end and returns each message's outcome, keyed by message kind. */
 function fates(setup: KernelSetup): Record<string, string> {
   const { kernel, watcher } = startKernel(setup);
   kernel.runUntil(10_000_000);
@@ -227,7 +226,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   expect(kernel.flights(0)).toEqual([]);
 });
 
-test('a request to a remote replica and its reply cross the access leg and the links', () => {
+test('a request to a remote replica and its reply cross the client’s access link and the links between sites', () => {
   const answer: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
@@ -279,7 +278,6 @@ test('kernel.cuts reports the cut position of each link', () => {
     kernel.runUntil(t);
     return kernel.cuts;
   });
-  // Cutting an already cut link changes nothing.
   expect(seen).toEqual([
     [-1, -1],
     [-1, 250],
@@ -303,7 +301,6 @@ interface CutTime {
   readonly where: number;
 }
 
-/** Reference model of one message's outcome on the line topology, without rerouting. */
 function expectedFate(sentAt: number, cuts: readonly CutTime[]): string {
   for (const fibre of [0, 1]) {
     const enter = sentAt + fibre * 1000;

@@ -1,4 +1,3 @@
-/** Checks the engine's optimized data structures and their clones against simple models. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
@@ -72,7 +71,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'session checks use the stamps known at the time of the read: stamped %s it gives %s',
+  'session checks use the timestamps known at the time of the read: a write stamped %s it gives %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -151,14 +150,13 @@ test('a log entry’s cached result is reused only by replicas with the same pri
   expect(replies[1]).toBe(replies[0]);
   const left = states.map((state) => machine.versions(state)[0]!.value.data);
   expect(left).toEqual([90, 90, 60, 5]);
-  // The result is not reused at a different log index either.
   const later = machine.initial();
   machine.apply(machine.initial(), request, 2, 1);
   machine.apply(later, request, 2 + 128, 1);
   expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
 });
 
-test('marks of a clone and its original are independent across chunks', () => {
+test('the per-operation flags of a clone and its original are independent across storage chunks', () => {
   const marks = new OperationMarks();
   for (let i = 0; i < 5000; i++) marks.began();
   marks.add(0, 1);

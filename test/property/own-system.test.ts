@@ -1,4 +1,3 @@
-/** The manual's example of a system file, through links, saved runs and the editor. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
@@ -35,7 +34,7 @@ const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
-test('the example opens without a warning, and is the same as a run file, a draft and a link', () => {
+test('the example case study file round-trips as a run file, a draft and a link', () => {
   expect(openText(FILE)).not.toHaveProperty('doubt');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
@@ -43,7 +42,7 @@ test('the example opens without a warning, and is the same as a run file, a draf
   expect(recordIn(openFragment(draftLink(DRAFT)))).toEqual(RECORD);
 });
 
-test('the carried system does not reach the simulation', () => {
+test('the case study data embedded in a scenario does not affect the simulation', () => {
   const { system: _, ...plain } = RUN.scenario as Scenario;
   const [carrying, bare] = [RUN, firstRun(plain)].map((run) => {
     const simulation = createSimulation(run);
@@ -54,14 +53,14 @@ test('the carried system does not reach the simulation', () => {
   expect(resolveScenario(RUN)).not.toHaveProperty('value.system');
 });
 
-test('a built-in name does not make a file the built-in system', () => {
+test('a case study file with a built-in case study’s name is not treated as the built-in one', () => {
   const opened = openText(FILE.replace('"cricket"', '"trains"'));
   expect(recordIn(opened)?.text).toEqual(RECORD.text);
   expect(systemOf(runIn(opened).scenario)?.builtIn).toBeUndefined();
   expect(systemOf({ ...RECORD.scenario, name: 'trains' })).toBeUndefined();
 });
 
-test('a saved run whose system is damaged is refused at that field', () => {
+test('a saved run with invalid case study data is rejected, naming the field', () => {
   expect(
     openText(runFileText(RUN).replace('"reading":"stale-reads"', '"reading":"x"')),
   ).toMatchObject({
@@ -69,7 +68,7 @@ test('a saved run whose system is damaged is refused at that field', () => {
   });
 });
 
-test('a missing sentence comes from a language that the file has', () => {
+test('missing text falls back to another language in the case study file', () => {
   const texts = { hi: { name: 'स्कोर', about: 'क्या?' }, 'hi-Latn': { name: 'Score' } };
   expect(textIn(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
   expect(textIn(texts, 'hi')).toEqual(texts.hi);
@@ -80,7 +79,7 @@ test.each([
   { what: 'client', id: 'kabir' },
   { what: 'service', id: 'boards' },
   { what: 'wallet', id: 'runs', service: 'boards' },
-] as const)('its tries follow a renamed $what', (thing) => {
+] as const)('a case study’s demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);
   const { tries } = recordIn(openText(draftText(draft)))!;
@@ -91,7 +90,7 @@ test.each([
 test.each([
   ['a file', DRAFT],
   ['a built-in system', draftFromRun(firstRun('trains'))!],
-])('deleting a client of %s leaves out the tries that need it, and keeps the rest', (_, whole) => {
+])('deleting a client of %s drops only the demos that need that client', (_, whole) => {
   expect(reducedIn(whole)).toEqual([]);
   const draft = removeEntity(whole, 'client', 'kabir');
   expect(reducedIn(draft)).toEqual(['tries']);
@@ -100,7 +99,7 @@ test.each([
   expect(record.scoreboard).toHaveLength(4);
 });
 
-test('a system with too much text for a link is refused with the limit', () => {
+test('a case study with too much text for a link is rejected, naming the size limit', () => {
   const noise = (from: number): string =>
     Array.from({ length: 50 }, (_, i) =>
       Math.sin(from + i)

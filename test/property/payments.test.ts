@@ -1,4 +1,3 @@
-/** A bank account under duplicated, late and reordered postings and their undos. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { account, accountOf } from '../../src/engine/datatypes/account/record.ts';
@@ -17,7 +16,10 @@ const act = (name: string, fields: Record<string, number>): Change => ({
   fields,
 });
 
-/** Random postings. Those marked `undone` are followed by an undo with its own id. */
+/**
+ * Random postings (debits and credits) to an account. Each one marked `undone` is followed by an undo operation
+ * that targets it.
+ */
 const postingPlans = fc.array(
   fc.record({
     name: fc.constantFrom('take', 'give', 'hold-to-take'),
@@ -44,7 +46,7 @@ function after(postings: readonly Posting[], from: Content): Content {
 
 const start = account.initial(BALANCE);
 
-test('a repeated posting changes nothing and gets the same reply', () => {
+test('a repeated debit or credit changes nothing and gets the same reply', () => {
   const property = fc.property(
     postingPlans,
     fc.array(fc.nat(20), { maxLength: 20 }),
@@ -61,7 +63,7 @@ test('a repeated posting changes nothing and gets the same reply', () => {
   fc.assert(property);
 });
 
-test('an undo cancels its posting, whichever arrives first', () => {
+test('an undo cancels its debit or credit, whichever arrives first', () => {
   const property = fc.property(postingPlans, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
     const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
     const mixed = postings
@@ -78,7 +80,6 @@ test('an overdraft is declined, and so is its retry', () => {
   const content = account.change(start, take, { replica: 0, id: 1 })!;
   expect(content.data).toBe(BALANCE);
   expect(account.told!(content, 1, take)).toBe('insufficient');
-  // The retry is declined even once the balance would cover it.
   const richer = after(
     [
       { id: 2, change: act('give', { amount: 50 }) },
@@ -90,7 +91,7 @@ test('an overdraft is declined, and so is its retry', () => {
   expect(account.told!(richer, 1, take)).toBe('insufficient');
 });
 
-test('a held debit applies at once and returns only if undone; a held credit applies on settlement', () => {
+test('a reserved debit applies at once, but a reserved credit only on settlement', () => {
   const hold = { id: 1, change: act('hold-to-take', { amount: 60 }) };
   const held = after([hold], start);
   expect(held.data).toBe(40);

@@ -36,7 +36,6 @@ export type PlainModel = Exclude<
   'unordered-queue' | 'unchecked' | 'merging' | 'eventual-set' | 'eventual-counter'
 >;
 
-/** The sequential specification of each model. */
 export const OBJECTS: Readonly<
   Record<PlainModel, (state: never, f: string, asked: never) => Reaction>
 > = {
@@ -108,7 +107,7 @@ function after(model: PlainModel, state: unknown, operation: Operation): unknown
   return hasResult && !same(reaction[0], answered) ? undefined : reaction[1];
 }
 
-/** Collects the operations, dropping incomplete reads and failures that assert nothing. */
+/** Collects the operations, dropping incomplete reads and failed operations that say nothing about the state. */
 function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Operation[] {
   const open = new Map<number | string, Operation>();
   const done: Operation[] = [];
@@ -172,7 +171,6 @@ function ringOf(operations: readonly Operation[]): Entry {
   return head;
 }
 
-/** True if the events of a single object are linearizable. */
 export function isLinearizablePlain(
   model: PlainModel,
   init: unknown,

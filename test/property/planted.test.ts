@@ -1,4 +1,3 @@
-/** Correct bank and queue histories pass, and one injected wrong result is detected and named. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
@@ -15,13 +14,11 @@ function judged({ events }: Pick<RecordedHistory, 'events'>): JudgedRecord {
   return judgeRecord(record!);
 }
 
-/** Returns the verdict followed by the violated invariants. */
 const verdictsOf = (record: JudgedRecord) =>
   record.kind === 'history'
     ? [record.judgement.verdict, ...record.breaches.map(({ kind }) => kind)]
     : [record.kind];
 
-/** Events of one extra operation by a new client, to append to a history. */
 const last = (f: string, asked: unknown, answered: unknown): RecordedEvent[] => [
   { process: 'last', type: 'invoke', f, value: asked, key: null },
   { process: 'last', type: 'ok', f, value: answered, key: null },

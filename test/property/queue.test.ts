@@ -5,7 +5,7 @@ import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
 
 const FAR = 2 ** 40;
 
-/** Push delays: ties, near ties, hours and weeks. */
+/** How far ahead an event is scheduled: the same time, almost the same time, hours or weeks. */
 const ahead = fc.oneof(
   fc.constant(0),
   fc.nat(3),
@@ -13,7 +13,10 @@ const ahead = fc.oneof(
   fc.integer({ min: 2 ** 33 - 2, max: 2 ** 33 + 2 }),
   fc.integer({ min: 0, max: FAR }),
 );
-/** Null pops. A number pushes an event that long after the last popped one. */
+/**
+ * A script of queue operations: null means pop, and a number means push an event that long after the last popped
+ * one.
+ */
 const script = fc.array(fc.option(ahead, { freq: 2 }), { maxLength: 400 });
 
 function popNext(queue: EventQueue): { time: number; value: number } {
@@ -79,7 +82,8 @@ test('ties stay in insertion order over millions of events, as in a reference he
   );
   let random = 1;
   let [now, value, wrong] = [0, 0, 0];
-  // Three times the 2^20 sequence numbers that fit in a key, with about 50 events pending and many ties.
+  // Push three times as many events as the queue's 2^20 sequence numbers, so that they run out. About 50 are
+  // pending at a time, many with equal times.
   for (; value < 3 * 2 ** 20; value++) {
     random = (Math.imul(random, 1664525) + 1013904223) >>> 0;
     const time = now + (random >>> 28);

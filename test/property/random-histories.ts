@@ -1,4 +1,3 @@
-/** Generates mostly correct random histories for every recorded model. */
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
 import { react } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
@@ -85,11 +84,9 @@ interface Shape {
   readonly lies?: number;
   /** How many in 16 operations end with an unknown outcome. */
   readonly losses?: number;
-  /** Overrides the model's default operation generator. */
   readonly asks?: Asks;
 }
 
-/** Decodes random numbers into a history of the model. */
 export function recordedFrom(
   model: PlainModel,
   numbers: readonly number[],

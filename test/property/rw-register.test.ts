@@ -1,4 +1,3 @@
-/** Checks the read-write register isolation checker against brute force, and on long histories. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../src/cli/bench/workloads.ts';
@@ -102,7 +101,8 @@ test('the specialized search agrees with the general one on highly concurrent hi
       const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
       const { call, end } = ends[which % ends.length]!;
       const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-      // A value that is written twice and read is ambiguous, which forces the general search.
+      // Add a value that is written twice and then read. Its writer is ambiguous, which forces the checker to use
+      // the general search.
       const twice = ['w', 'w', 'r'].flatMap((f) =>
         (['invoke', 'ok'] as const).map((type): RecordedEvent => {
           return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
@@ -137,7 +137,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  '%s: with rotating keys, search steps grow linearly with the history',
+  '%s: when keys are retired and replaced over time, search steps grow linearly with the history',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

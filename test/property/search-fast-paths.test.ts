@@ -1,7 +1,3 @@
-/**
- * Queues and sets with unique elements are checked without search, others still correctly, and an exhausted budget
- * never gives a wrong verdict.
- */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isTransactional, judgeLinearizable } from '../../src/engine/index.ts';
@@ -28,7 +24,7 @@ const CASES: readonly Case[] = [
   ['a queue of equals', 'queue', (take) => (take(2) ? ['dequeue', null] : ['enqueue', take(2)])],
 ];
 
-test.each(CASES)('%s: the verdict and first bad event match the oracle', (_, model, asks) => {
+test.each(CASES)('%s: the verdict and first violating event match the oracle', (_, model, asks) => {
   const seen = { ok: 0, violated: 0 };
   const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
   fc.assert(
@@ -50,7 +46,6 @@ test.each(CASES)('%s: the verdict and first bad event match the oracle', (_, mod
 test.each(CASES.slice(0, 2))(
   '%s with 20 clients is checked in under 100 steps',
   (_, model, asks) => {
-    // Fixed pseudo-random numbers.
     const ns = Array.from({ length: 20_000 }, (__, i) => Math.imul(i + 1, 0x9e3779b1) >>> 12);
     const shape = { processes: 20, operations: 1000, lies: 0, asks };
     const history = recordedFrom(model as PlainModel, ns, shape);
@@ -61,7 +56,7 @@ test.each(CASES.slice(0, 2))(
   },
 );
 
-test('under any step budget, the verdict is correct or unknown, and the first bad event exact or null', () => {
+test('under any step budget, the checker’s result is either correct or unknown', () => {
   const seen = { exact: 0, unnamed: 0 };
   fc.assert(
     fc.property(

@@ -27,7 +27,10 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Regression input: a register history with two violations, the first from an implied order. */
+/**
+ * Regression input: a register history with two violations, the first of which follows only from an implied
+ * ordering of operations.
+ */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -148,7 +151,7 @@ test('a register witness becomes linearizable without any one read, or any write
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a witness’s cycle edges and suggested results are true of the history', () => {
+test('a witness’s ordering edges and suggested valid results are true of the history', () => {
   let cycles = 0;
   fc.assert(
     fc.property(

@@ -125,7 +125,6 @@ const intervention: fc.Arbitrary<Intervention> = fc
     }),
   )
   .filter((each) => !('pairs' in each) || each.pairs.every(([from, to]) => from !== to));
-/** Sorts interventions by time, as a run stores them. */
 const inOrder = (list: readonly Intervention[]): Intervention[] =>
   list.toSorted((a, b) => a.at - b.at);
 const setting = fc.constantFrom(
@@ -274,7 +273,7 @@ describe('a share link', () => {
     });
   });
 
-  test('stores other runs as deltas: two compared runs and five branches fit 240 characters', () => {
+  test('stores compared runs and branches as deltas, so that seven of them fit in 240 characters', () => {
     const { run: first, playhead } = busy(5);
     const compare: Run[] = [
       { ...first, mode: 'cp' },
@@ -396,7 +395,7 @@ describe('decoding a corrupt link never throws', () => {
   });
 
   const DAMAGED = process.env['PROVE'] ? 10_000 : 1_000;
-  test(`${DAMAGED.toLocaleString('en')} damaged links: a problem or a valid run`, () => {
+  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, () => {
     const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.#% é';
     const damage = fc.array(
       fc.record({
@@ -432,7 +431,7 @@ describe('decoding a corrupt link never throws', () => {
     expect(problems).toBeGreaterThan(DAMAGED / 2);
   }, 240_000);
 
-  test('an arbitrary JSON tuple gives a problem or a valid run', () => {
+  test('an arbitrary JSON tuple decodes to an error or a valid run', () => {
     const tuple = fc.array(fc.oneof(fc.jsonValue(), fc.integer({ min: 0, max: 9 })), {
       maxLength: 16,
     });

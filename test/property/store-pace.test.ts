@@ -36,7 +36,7 @@ function play(
   return { pace, playhead };
 }
 
-test('Mumbai’s slow-motion factor is 1/25, so a median hop takes half a second', () => {
+test('Mumbai’s slow-motion factor is 1/25, so a median network hop takes half a second', () => {
   expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
@@ -49,7 +49,7 @@ test('while a user’s operation is in flight, playback runs at 1/25 from the fi
   expect(pace.speed.because).toBe('hand');
 });
 
-test('with a crowd, a long wait between services plays in real time', () => {
+test('with background traffic, a long wait between services plays in real time', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
@@ -86,7 +86,7 @@ test('the next known event is reached within 2.5 s of screen time', () => {
   );
 });
 
-test('playback slows down before the next hop of a user’s operation', () => {
+test('playback slows down before the next network hop of a user’s operation', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
     outlook: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
@@ -120,7 +120,7 @@ test('lastChange finds the latest past cut or heal and ignores client operations
   expect(lastChange(acts, 5)).toBeNull();
 });
 
-test('idle gaps are fast-forwarded only when no crowd is active', () => {
+test('idle gaps are fast-forwarded only without background traffic', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
   expect(play(STANDING, 1000, () => ({ outlook: far })).pace.factor).toBeGreaterThan(4);
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);

@@ -1,4 +1,3 @@
-/** The fast parser for strict JSON yields the same values and offsets as the library parser. */
 import * as fc from 'fast-check';
 import { parseTree } from 'jsonc-parser';
 import type { Node } from 'jsonc-parser';

@@ -1,4 +1,3 @@
-/** The network fills the map's viewport, and its marks overlap neither each other nor the overlays. */
 import { describe, expect, test } from 'vitest';
 import { BANK_DRAWING } from '../../src/atlas/india.ts';
 import { builtIn } from '../../src/engine/index.ts';
@@ -75,7 +74,7 @@ describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) 
     expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
   });
 
-  test('value labels and leader tags overlap nothing, and overlays cover no node or client', () => {
+  test('nothing on the map is hidden by a value label, leader badge or overlay', () => {
     for (const { host, rect, flag } of layout.signs) {
       for (const part of [rect, flag]) {
         const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
@@ -90,7 +89,7 @@ describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) 
     expect(covered).toEqual([]);
   });
 
-  test('every replica has room for a leader tag with text', () => {
+  test('every replica has room for a leader badge with text', () => {
     const bare = layout.signs.filter(({ flag }) => flag.width <= flag.height);
     expect(bare.map(({ host }) => host)).toEqual([]);
   });
@@ -114,7 +113,7 @@ describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) 
 
   if (viewport.map === 'India') {
     test.each([1.5, 3.2])(
-      'a loop of radius %f units around Delhi isolates the city without cutting its rack links',
+      'a loop of radius %f units drawn around Delhi isolates the city without cutting the links inside it',
       (units) => {
         const { x, y } = layout.nodes['delhi']!;
         const loop = Array.from({ length: 33 }, (_, i) => ({
@@ -129,7 +128,7 @@ describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) 
       },
     );
 
-    test('a rack link can still be cut by itself', () => {
+    test('a link between a city’s racks can still be cut by itself', () => {
       const marks = [{ fibre: 'delhi-1-link', where: 500 }];
       expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
     });
@@ -175,12 +174,12 @@ describe('message labels on the map', () => {
   });
   const ids = (dots: readonly DotModel[]) => dots.map(({ id }) => id);
 
-  test('a fan-out is labelled once, and the number of labels is capped', () => {
+  test('a message sent to several replicas is labelled only once', () => {
     const dots = ['write', 'write', 'ack', 'hint'].map((name, id) => dot(id, name, 'background'));
     expect(ids(namedAt(new Map(), dots, 0, 2))).toEqual([0, 2]);
   });
 
-  test('user-caused messages take labels from background messages', () => {
+  test('when labels are limited, user-caused messages take priority over background messages', () => {
     const shown: NamesShown = new Map();
     const beat = dot(1, 'heartbeat', 'background');
     expect(ids(namedAt(shown, [beat], 0, 3))).toEqual([1]);

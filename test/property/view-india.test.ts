@@ -1,4 +1,3 @@
-/** The India map at every viewport size: value labels, racks, cables, cut strokes and shading. */
 import { describe, expect, test } from 'vitest';
 import { COUNTRY, STATES } from '../../src/atlas/india.ts';
 import {
@@ -88,7 +87,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, heigh
     }
   });
 
-  test('a straight stroke can isolate Delhi and, on maps 300 px or taller, cut only Mumbai-Delhi', () => {
+  test('one straight drag can isolate Delhi', () => {
     const across = (fibres: readonly string[]) =>
       straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
     expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
@@ -106,7 +105,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, heigh
     }
   });
 
-  test('with Delhi isolated, the north is shaded as its partition and the south as the other', () => {
+  test('with Delhi isolated, north and south India are shaded as different sides', () => {
     const cut = INDIA_CUTS[0]!.fibres;
     const joined = withJunctions(
       groupsOf(india, cut, 'cp'),

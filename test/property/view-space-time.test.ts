@@ -11,7 +11,6 @@ import type { AxisStretch, MessagePath } from '../../src/render/space-time.ts';
 
 const EDGES = { left: 100, right: 500, label: 60 };
 const SPAN = 400_000;
-/** Two active stretches with an idle minute between them. */
 const STRETCHES: AxisStretch[] = [
   { from: 1_000_000, to: 1_100_000, width: 100_000 },
   { from: 1_100_000, to: 61_100_000, width: 50_000 },
@@ -21,7 +20,7 @@ const STRETCHES: AxisStretch[] = [
 describe('the space-time diagram’s time axis', () => {
   const scale = timeScale(STRETCHES, SPAN, EDGES);
 
-  test('uses one scale for all active stretches and ends at the latest time', () => {
+  test('uses one scale for all periods of activity', () => {
     expect(scale.x(61_300_000)).toBe(500);
     expect(scale.x(61_100_000)).toBe(300);
     expect(scale.x(1_100_000) - scale.x(1_000_000)).toBe(100);
@@ -33,14 +32,14 @@ describe('the space-time diagram’s time axis', () => {
       fc.property(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
         expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
         if (at < 1_000_000 || at > 61_300_000) return;
-        // In the collapsed idle stretch, one pixel covers 1.2 s.
+        // In the collapsed idle period, one pixel covers 1.2 s.
         const pixel = at > 1_100_000 && at < 61_100_000 ? 1_200_000 : 1000;
         expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
       }),
     );
   });
 
-  test('labels the start of a stretch whose only round time is too near the edge', () => {
+  test('labels the start of an active period if its only round tick time is too near the edge', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);
@@ -100,7 +99,7 @@ describe('a message line in the space-time diagram', () => {
     expect(slant({ endedAt: 300_000 })).toMatchObject({ x2: 300, y2: 150, end: 'arrives' });
   });
 
-  test('ends at the cut, short of a refusing receiver, or midway when dropped', () => {
+  test('ends where a dropped message was lost', () => {
     const died = { fate: 'died', endedAt: 110_000 } as const;
     expect(slant(died, SPAN, 90)).toMatchObject({ y2: 90, end: 'dies' });
     expect(slant(died)).toMatchObject({ y2: 70, end: 'dies' });

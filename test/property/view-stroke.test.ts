@@ -54,12 +54,11 @@ describe.each(SIZES)('on a map of %i x %i', (width, height) => {
   const layout = layoutFor([width, height]);
 
   test.each(Object.entries(NAMED))(
-    'one straight stroke cuts exactly the %s',
+    'one straight drag cuts exactly the links of the %s',
     (_, { fibres, apart }) => {
       const stroke = straightStroke(layout.cables, nodesOf(layout), fibres, 40);
 
       expect(stroke?.marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
-      // The same stroke drawn in many small steps must cut the same cables.
       if (!stroke) return;
       const { from, to } = stroke;
       const line = Array.from({ length: 61 }, (__, i) => ({
@@ -79,7 +78,7 @@ describe.each(SIZES)('on a map of %i x %i', (width, height) => {
     },
   );
 
-  test('a ring around a node cuts exactly that node’s cables', () => {
+  test('a loop drawn around a node cuts exactly that node’s cables', () => {
     for (const [host, node] of Object.entries(layout.nodes)) {
       const ring = Array.from({ length: 40 }, (_, i) => ({
         x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
@@ -118,7 +117,7 @@ test('positions along a cable are evenly spaced by length', () => {
   );
 });
 
-test('a stroke cuts a cable only if it crosses it an odd number of times', () => {
+test('a drag cuts a cable only if it crosses it an odd number of times', () => {
   fc.assert(
     fc.property(
       anyCable,
@@ -139,7 +138,7 @@ test('a stroke cuts a cable only if it crosses it an odd number of times', () =>
   );
 });
 
-test('a stroke that ends within the pointer’s snap tolerance of a cable cuts it', () => {
+test('a drag that ends within the pointer’s snap tolerance of a cable cuts it', () => {
   fc.assert(
     fc.property(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
       const { x, y, angle } = pointOnCable(cable, where);
@@ -160,7 +159,7 @@ test('a stroke that ends within the pointer’s snap tolerance of a cable cuts i
   );
 });
 
-test('a closed stroke cuts exactly the cables between its inside and its outside', () => {
+test('a drawn loop cuts exactly the cables between its inside and its outside', () => {
   const star = fc.record({
     x: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     y: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
@@ -244,7 +243,7 @@ test('connected components match the transitive closure of the uncut cables', ()
   );
 });
 
-test('partition shading is plain for the largest group, striped for the first site’s, else dotted', () => {
+test('the sides of a partition are shaded plain (the largest), striped or dotted', () => {
   const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
     defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(

@@ -1,4 +1,3 @@
-/** Map zoom: the view transform and its effect on everything drawn. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
@@ -82,7 +81,6 @@ describe('the zoom transform', () => {
             expect(offset).toBeLessThanOrEqual(0);
             expect(offset).toBeGreaterThanOrEqual(1 - view.k);
           }
-          // Scale 1 is always the WHOLE constant itself.
           if (view.k === 1) expect(view).toBe(WHOLE);
         }
       }),
@@ -187,7 +185,7 @@ describe('the zoomed layout', () => {
   });
 });
 
-describe('a cut stroke', () => {
+describe('a drag that cuts cables', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
   test('crosses the same cables at the same positions at any zoom', () => {
@@ -211,8 +209,8 @@ describe('a cut stroke', () => {
   });
 
   /**
-   * Distinct, non-collinear corners: whether a retraced line crosses itself depends on rounding, and no user draws
-   * one.
+   * Use distinct, non-collinear corners: whether a line that doubles back crosses itself depends on rounding, and
+   * no user draws one exactly.
    */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
@@ -269,7 +267,7 @@ describe('partition shading', () => {
           const closer = zoomedLayout(whole, view);
           const closerWashes = zoomedWashes(washes, view, closer);
           for (const { land, pattern, area } of closerWashes.areas) {
-            // Shading without a landmass to clip to would fill the viewport.
+            // Each shaded area needs a landmass to be clipped to; otherwise it would fill the viewport.
             const shape = closer.lands.find(({ id }) => id === land);
             expect(shape).toBeDefined();
             for (const host of shape?.hosts ?? []) {
@@ -318,7 +316,6 @@ describe('partition labels', () => {
         carried.chips.forEach(({ rect, chip }, i) => {
           const was = plates.chips[i]?.rect;
           expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
-          // The label is no farther from its group's nodes and cables than before.
           const own = [whole, closer].map(({ nodes, cables }) => [
             ...chip.hosts.flatMap((host) => nodes[host] ?? []),
             ...cables
@@ -340,7 +337,7 @@ describe('partition labels', () => {
     );
   });
 
-  test('settle inside the viewport without overlaps, and only for visible groups', () => {
+  test('come to rest inside the viewport without overlapping', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     fc.assert(
       fc.property(anyLayoutIndex, anyView, (index, view) => {
@@ -397,7 +394,7 @@ describe('keyboard focus on a zoomed map', () => {
     );
   });
 
-  test('puts a cable’s action on its visible part, or at its midpoint when unzoomed', () => {
+  test('anchors a focused cable’s action on the visible part of the cable', () => {
     fc.assert(
       fc.property(anyLayoutIndex, anyView, (index, view) => {
         const whole = layoutAt(index);

@@ -1,4 +1,3 @@
-/** Checks that a non-linearizable history always gets an explanation, and that each step is true. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -82,7 +81,6 @@ test('an ordering cycle is found if and only if the history is not linearizable'
   expect(Math.min(broken, whole)).toBeGreaterThan(100);
 });
 
-/** True if the history supports this step of an explanation. */
 function isTrue({ from, to, why, reader, replaced }: Because, all: readonly OperationRecord[]) {
   const [a, b] = [all[from]!, all[to]!];
   const wrote = b.op.f !== 'read' && b.outcome !== 'declined';
@@ -100,7 +98,6 @@ function isTrue({ from, to, why, reader, replaced }: Because, all: readonly Oper
   }
 }
 
-/** Asserts that every step is true and that the steps form a cycle through operations 0 and 1. */
 function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord[]): void {
   for (const step of [...after, ...before]) expect([step, isTrue(step, all)]).toEqual([step, true]);
   expect(after.map(({ from, to }) => [from, to])).toEqual([[1, 0]]);
@@ -109,7 +106,7 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
   expect(way.at(-1)).toBe(1);
 }
 
-test('explanations of random violations are true, and thin-air reads get none', () => {
+test('explanations of random violations are true of their histories', () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
   fc.assert(
@@ -156,7 +153,7 @@ test('every reads-from edge matches a version that the reader returned', () => {
   expect(edges).toBeGreaterThan(100);
 });
 
-test('an explanation fills in the chain when the witness names only its ends', () => {
+test('an explanation fills in a chain of updates when the witness names only its two ends', () => {
   const ns = Array.from({ length: 700 }, (_, at) => (475_140 * (at + 1) * (at + 3)) % 1_000_003);
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
@@ -174,7 +171,7 @@ test('an explanation fills in the chain when the witness names only its ends', (
   for (const each of found) expect(explainViolation(each, recordOf).contradiction).not.toBeNull();
 });
 
-test('an explanation lists the blamed operation first; a thin-air read gets no cycle', () => {
+test('an explanation lists the operation that revealed the violation first', () => {
   const explained = (records: readonly OperationRecord[]) => {
     const checker = new LinearizabilityChecker();
     const [violation] = eventsOf(records).flatMap((event) => checker.push(event) ?? []);
@@ -214,7 +211,7 @@ test('of several cycles, the one through the given operation is chosen', () => {
   expect(contradictionOf([past, old], 0)).toBeNull();
   // An operation that only has an edge into a cycle gets the same fallback.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // Of two consecutive overwrite edges, the first starts the path.
+  // If the cycle has two consecutive overwrite edges, the explanation starts from the first.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });
@@ -223,16 +220,19 @@ test.each<[string, Mode]>([
   ['mumbai-island-cut', 'ap'],
   ['mumbai-island-cut', 'tunable'],
   ['india-dc-cut', 'ap'],
-])('every violation in a crowd run has a true explanation: %s, %s', (scenario, mode) => {
-  const simulation: Simulation = simulated(runOf({ scenario, mode, seed: 3 }), 20_000_000);
-  const { violations } = simulation.measures();
-  expect(violations.length).toBeGreaterThan(5);
-  for (const violation of violations) {
-    const { operations, contradiction } = explainViolation(violation, (id) =>
-      simulation.operation(id),
-    );
-    const all = operations.map((id) => simulation.operation(id)!);
-    expectTrue(contradiction!, all);
-    for (const one of all) expect(one.invokedIndex).toBeLessThanOrEqual(violation.at);
-  }
-});
+])(
+  'every violation in a run with background traffic has a true explanation: %s, %s',
+  (scenario, mode) => {
+    const simulation: Simulation = simulated(runOf({ scenario, mode, seed: 3 }), 20_000_000);
+    const { violations } = simulation.measures();
+    expect(violations.length).toBeGreaterThan(5);
+    for (const violation of violations) {
+      const { operations, contradiction } = explainViolation(violation, (id) =>
+        simulation.operation(id),
+      );
+      const all = operations.map((id) => simulation.operation(id)!);
+      expectTrue(contradiction!, all);
+      for (const one of all) expect(one.invokedIndex).toBeLessThanOrEqual(violation.at);
+    }
+  },
+);

@@ -1,4 +1,3 @@
-/** Checks the weak consistency models against brute-force definitions on small random histories. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';
@@ -84,7 +83,6 @@ describe.each([
         const { verdict, proof } = new WeakModels(transactions).judge(model);
         expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
         seen[verdict as 'ok' | 'violated']++;
-        // The proof must be a violation by itself, and minimal.
         if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
         const { operations } = proof;
         const judged = (left: readonly number[]): unknown =>
@@ -102,8 +100,9 @@ describe.each([
 
 describe('a sequential consistency violation with no single cycle', () => {
   /**
-   * x is written as 1 and as 2. If 1 comes first, its reader precedes the write of 2, and so do both writes of y,
-   * yet two later reads return different values of y. If 2 comes first, the same happens to z.
+   * x is written as 1 and as 2. If 1 comes first, the reader of 1 precedes the write of 2, and so do both writes
+   * of y; yet two later reads return different values of y, a contradiction. If 2 comes first, the same happens
+   * with z.
    */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,

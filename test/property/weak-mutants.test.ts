@@ -1,4 +1,3 @@
-/** Faulty weak-model checkers, each of which must disagree with the oracle on some history. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';
@@ -17,7 +16,6 @@ type Judge = (model: WeakModel, records: readonly OperationRecord[]) => boolean;
 const judge = (model: WeakModel, transactions: readonly WeakModelTransaction[]): boolean =>
   new WeakModels(transactions).judge(model).verdict === 'ok';
 
-/** Builds a faulty checker by distorting each transaction given to the real one. */
 const distorting =
   (
     change: (

@@ -7,7 +7,6 @@ import type { Held, WeakModelTransaction } from '../../src/engine/checker/weak/t
 
 type Order = (a: number, b: number) => boolean;
 
-/** True if the history satisfies the model. */
 export function oracleHolds(
   model: WeakModel,
   transactions: readonly WeakModelTransaction[],
@@ -33,7 +32,10 @@ function explained(
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
-  /** Each transaction's external reads as [key, writer], or null if one is impossible. */
+  /**
+   * For each transaction, its reads of other transactions' writes as [key, writer], or null if some read is
+   * impossible.
+   */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
     const own = new Map<string, Held>();
@@ -95,7 +97,8 @@ function explained(
         there,
         (a, b) => so(a, b) || wr(a, b),
         (reader, earlier) => {
-          // No writer of the key that the reader must see may come after the writer that it read from.
+          // True if the reader must see transaction `seen`. No such writer of the key may be ordered after the
+          // writer that the reader read from.
           const mustSee = (seen: number, nth: number): boolean => {
             if (model === 'causal-convergence') return co(seen, reader);
             if (model === 'read-atomic') return so(seen, reader) || wr(seen, reader);

@@ -1,4 +1,3 @@
-/** Tests the clients against a fake service. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { ClientOut } from '../../src/engine/kernel/ports.ts';
@@ -146,7 +145,7 @@ test('gaps, read share, keys and amounts follow the workload settings', () => {
 
 // The 450 ms reply arrives while the next operation is already open.
 test.each([260_000, 450_000])(
-  'a reply after %i us misses the deadline: the outcome is unknown and the process id changes',
+  'a reply after %i us misses the deadline, so the outcome is unknown',
   (after) => {
     const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(after));
     const records = harness.runUntil(3_000_000);
@@ -203,7 +202,7 @@ test('when retries or time run out, the last failure is the outcome', () => {
   expect(once.requests.length).toBe(1);
 });
 
-test('an unanswered request is retried under the same id, and cannot fail while an attempt is pending', () => {
+test('a request cannot be reported as failed while an earlier attempt is unanswered', () => {
   const act = { kind: 'check', key: 'wallet' };
   const client = { ...CLIENT, deadline: 500_000, retries: 2, retryAfter: 100_000 };
   const silent = new ClientHarness([client], () => null);
@@ -229,7 +228,7 @@ test('an unanswered request is retried under the same id, and cannot fail while 
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('a following client reads each acknowledged write’s key after the configured delay', () => {
+test('a client set to follow a writer reads each written key after the configured delay', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,

@@ -140,7 +140,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, name
       ...(plates.counter ? [plates.counter] : []),
     ];
     expect(plates.chips).toHaveLength(parts.length);
-    // The counter must stay near its host, or it would appear to belong to another.
+    // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
     const host = layout.nodes['nariman-point'];
     const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
     expect(reach).toBeLessThan(6.01 * layout.unit);
@@ -260,7 +260,7 @@ test.each([
         : side('South', south, 'tay nahi kar sakta', 'mana karta hai', true),
       side('North', ['bkc', 'andheri', 'vashi'], ...words, alone),
     ];
-    // The language and Skip buttons shown during the opening.
+    // The area of the language and Skip buttons shown during the guided intro.
     const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
     const reserved = alone ? [] : [corner];
     const placed = placePlates(layout, { chips, counter: null }, ['bkc'], reserved).chips;
@@ -275,7 +275,7 @@ test.each([
             .flatMap((sign) => [layout.nodes[sign.host]!, centreOf(sign.rect)])
             .map((point) => distanceToRect(point, rect)),
         );
-      // Candidate positions between two value labels are half a unit apart.
+      // Allow half a layout unit, which is the spacing of the candidate positions between two value labels.
       const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unit : 0);
       expect([chip.group, onItsSide]).toEqual([chip.group, true]);
     }
@@ -316,7 +316,7 @@ test.each(
   }
 });
 
-/** Relative widths from Noto Sans or Arial, through DejaVu Sans, to monospace. */
+/** Font widths to test, relative to Noto Sans or Arial (1), through DejaVu Sans, up to monospace (1.28). */
 describe.each([1, 1.1, 1.2, 1.28])('in a font %f times as wide', (times) => {
   beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
   afterAll(() => void fitTo(() => 0));

@@ -39,7 +39,6 @@ const dot = (more: Partial<DotModel>): DotModel => ({
 
 type Call = [name: string, ...values: unknown[]];
 
-/** A fake 2D context that records all calls and property assignments. */
 const recorder = (): { ctx: CanvasRenderingContext2D; calls: Call[] } => {
   const calls: Call[] = [];
   const target: Record<string | symbol, unknown> = {};
@@ -169,7 +168,7 @@ test('the SVG context draws messages at their map positions, with labels as esca
   expect(svg.markup.match(/ opacity="0.6"/g)).toHaveLength(1);
 });
 
-test('a dropped message’s cross fades in, stays 1.5 s, fades out and does not reappear', () => {
+test('the cross that marks a dropped message fades out after 1.5 s and does not reappear', () => {
   const drops: DroppedMessageMarks = new Map();
   const dead = dot({ id: 7, died: true });
   const opacity = (now: number, dots: DotModel[]): number | undefined =>
@@ -177,7 +176,6 @@ test('a dropped message’s cross fades in, stays 1.5 s, fades out and does not 
 
   expect(opacity(1000, [dead])).toBe(0);
   expect(opacity(1050, [dead])).toBeCloseTo(0.5);
-  // The cross stays even if the frame no longer lists the message.
   expect(opacity(1200, [])).toBe(1);
   expect(opacity(2499, [dead])).toBe(1);
   expect(opacity(2650, [dead])).toBeCloseTo(0.5);
@@ -188,7 +186,7 @@ test('a dropped message’s cross fades in, stays 1.5 s, fades out and does not 
   expect(opacity(9200, [dead])).toBe(0);
 });
 
-test('each cable shows only its newest cross', () => {
+test('each cable shows a cross only for its most recently dropped message', () => {
   const drops: DroppedMessageMarks = new Map();
   crossesAt(drops, [dot({ id: 1, died: true, shape: 'vote' })], 0);
   const crosses = crossesAt(
@@ -199,7 +197,7 @@ test('each cable shows only its newest cross', () => {
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);
 });
 
-test('the cut trail follows the stroke, tapers at its start and repaints identically', () => {
+test('the trail drawn while cutting follows the pointer’s path', () => {
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();

@@ -1,4 +1,7 @@
-/** Cost of a link whose runs share one long scenario. Counts calls, since timings vary by machine. */
+/**
+ * Tests the cost of encoding and decoding a link whose runs share one long scenario. Counts calls, since timings
+ * vary by machine.
+ */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -43,7 +46,6 @@ function longLink(name: string, others: boolean): string {
   return link.value;
 }
 
-/** Runs `work` and counts how often the schema validates the long timeline. */
 function countValidations<T>(work: () => T): { readonly value: T; readonly times: number } {
   const parse = vi.mocked(v.safeParse);
   parse.mockClear();
@@ -54,7 +56,6 @@ function countValidations<T>(work: () => T): { readonly value: T; readonly times
   return { value, times: parse.mock.calls.filter(([, data]) => isLong(data)).length };
 }
 
-/** Runs `work` and counts how often the long timeline is serialized. */
 function countSerializations(work: () => void): number {
   const write = vi.spyOn(JSON, 'stringify');
   work();
@@ -91,7 +92,7 @@ test('re-encoding a link and listing its branches serialize each scenario object
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
   expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);
-  // A named branch is listed even if it has no interventions.
+  // Name the branches, because an unnamed branch without interventions would not be listed.
   const apart = held.branches.map((branch, i) =>
     structuredClone({ ...branch, id: i + 1, name: `${i}` }),
   );

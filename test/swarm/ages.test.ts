@@ -1,4 +1,3 @@
-/** Under heavy faults, no read is staler than the age that its reply reports. */
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
@@ -32,7 +31,7 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`${SEEDS} random runs with reported read ages violate no property`, () => {
+test(`${SEEDS} random runs in which reads report their age violate no property`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });

@@ -103,7 +103,6 @@ function crashed(whole: Scenario, seed: number, observers: readonly Observer[] =
 const acknowledged = ({ history }: Simulation): OperationRecord[] =>
   history.filter(({ outcome }) => outcome === 'ok');
 
-/** Detects double votes. Only sent messages count, since an unsent vote has no effect. */
 class Votes implements Observer {
   readonly twice: string[] = [];
   given = 0;

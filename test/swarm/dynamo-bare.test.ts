@@ -1,12 +1,12 @@
 /**
- * Random partitions, loss, crashes and writes on Dynamo replicas without the kernel. After healing, all replicas
- * must agree and no hints may remain. A failing seed replays exactly.
+ * Random partitions, loss, crashes and writes on Dynamo replicas driven directly, without the simulation kernel.
+ * After healing, all replicas must agree and no hints may remain. A failing seed replays exactly.
  */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import { INITIAL } from '../../src/engine/model.ts';
-import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig } from '../../src/engine/protocol/dynamo/types.ts';
 import {
   MS,
@@ -81,11 +81,10 @@ function heal(nodes: Cluster, duration: number): void {
   run(nodes, duration);
 }
 
-/** Returns the keys on which replicas disagree. */
 function differing(nodes: Cluster): string[] {
   const seen = new Map<string, Set<string>>();
   for (const state of nodes.states) {
-    for (const { key, value, stamp } of dynamo.versions(state!)) {
+    for (const { key, value, stamp } of dynamoProtocol.versions(state!)) {
       const versions = seen.get(key) ?? new Set();
       seen.set(key, versions.add(JSON.stringify([value, stamp])));
     }
@@ -94,9 +93,8 @@ function differing(nodes: Cluster): string[] {
 }
 
 const hints = (nodes: Cluster): number =>
-  nodes.states.reduce((sum, state) => sum + dynamo.facts(state!).hints, 0);
+  nodes.states.reduce((sum, state) => sum + dynamoProtocol.facts(state!).hints, 0);
 
-/** Returns the distinct non-initial versions of `key` across replicas. */
 function survivors(nodes: Cluster, key: string): number[] {
   const ids = nodes.states.flatMap((state) => state!.store.get(key)?.value.id ?? []);
   return [...new Set(ids)].filter((id) => id !== INITIAL);
@@ -112,7 +110,6 @@ function newestOnDisk(nodes: Cluster, key: string): number[] {
   return newest === undefined ? [] : [newest.value.id];
 }
 
-/** Runs one seed's faults, then heals. Returns the diverged keys and the number of hints left. */
 function runAndHeal(seed: number, given: Partial<DynamoConfig>, crashes: boolean) {
   const random = dice(seed);
   const replicas = 3 + random.below(3);
@@ -127,7 +124,8 @@ const NONE = { differing: [], hints: 0 };
 test.each([
   { means: 'anti-entropy and hints', given: {}, crashes: true },
   { means: 'anti-entropy alone', given: { hintedHandoff: false }, crashes: true },
-  // A crash loses track of unacknowledged writes, so hints alone guarantee nothing after one.
+  // No crashes in this case: a crashed coordinator forgets which writes still need hints, so hints alone would not
+  // converge.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])(
   'replicas converge on the newest write after healing, using $means',

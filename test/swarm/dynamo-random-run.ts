@@ -91,7 +91,6 @@ export function states(simulation: Simulation): DynamoState[] {
   return simulation.replicas.map(({ state }) => state as DynamoState);
 }
 
-/** Returns the keys on which replicas disagree and the number of undelivered hints. */
 export function unconverged(simulation: Simulation): { differing: string[]; hints: number } {
   const seen = new Map<string, Set<string>>();
   let hints = 0;

@@ -21,10 +21,12 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Peers take turns and loss wastes whole rounds; four rounds a second converge in time.
+    // Anti-entropy syncs with one peer per round and a lost message wastes the round, so it needs four rounds a
+    // second to converge in time.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
-  // A crash loses track of unacknowledged writes, so hints alone guarantee nothing after one.
+  // No crashes in this case: a crashed coordinator forgets which writes still need hints, so hints alone would not
+  // converge.
   { means: 'hints alone', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
 ])(`replicas converge using $means in ${SEEDS} random runs with faults`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };
@@ -44,7 +46,6 @@ test.each<{ means: string; knobs: Knobs }>([
   expect(seen.lost).toBeGreaterThan(SEEDS);
 });
 
-/** Maps every version that any replica applied to its stamp. */
 function stampsOf(simulation: Simulation): Map<number, Stamp> {
   const stamps = new Map<number, Stamp>();
   for (const { journal } of simulation.replicas) {
@@ -55,7 +56,6 @@ function stampsOf(simulation: Simulation): Map<number, Stamp> {
   return stamps;
 }
 
-/** Returns the version that an operation wrote or read, if known. */
 function metBy(record: OperationRecord): number | undefined {
   if (record.outcome !== 'ok') return record.seen?.id;
   return record.op.f === 'read' ? record.seen?.id : record.id;

@@ -1,4 +1,3 @@
-/** The swarm's membership property holds for Raft and fails if membership requests are ignored. */
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';

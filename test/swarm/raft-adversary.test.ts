@@ -11,7 +11,7 @@ const MUTANT_SEEDS = 500;
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test(`the five invariants and linearizability hold under ${SEEDS} adversarial schedules`, () => {
+test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} adversarial schedules`, () => {
   const seen = { steps: 0, leaders: 0, answered: 0, truncated: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { cluster, history, violations } = runAdversary(seed, ACTIONS);
@@ -40,7 +40,7 @@ const SCRIPTED: readonly RaftBug[] = [
 ];
 const SOUGHT = RAFT_BUGS.filter((bug) => !SCRIPTED.includes(bug));
 
-/** Start seeds for rarely triggered bugs: where each was last found. */
+/** For rarely triggered bugs, start the search at the seed where each was last found. */
 const FROM: Partial<Record<RaftBug, number>> = {
   'snapshot-without-sessions': 324,
   'vote-not-persisted': 164,

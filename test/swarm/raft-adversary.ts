@@ -51,7 +51,6 @@ class Adversary {
   private readonly roll: (below: number) => number;
   private readonly rates: FaultRates;
   private readonly size: number;
-  /** True if this schedule includes membership changes. */
   private readonly changes: boolean;
   /** Replicas partitioned from the rest. Used only in schedules with membership changes. */
   private partitioned: readonly number[] = [];
@@ -66,7 +65,7 @@ class Adversary {
     const settings = {
       preVote: this.roll(2) === 0,
       checkQuorum: this.roll(2) === 0,
-      // Every other schedule compacts the log frequently.
+      // Half of the schedules compact the log frequently.
       ...(seed % 2 === 0 && { snapshotAfter: 1 + (seed % 16) }),
       ...(seed % 3 === 0 && { reads: 'follower' as const }),
       ...(seed % 8 === 3 && { membership: 'single-server' as const }),
@@ -128,7 +127,8 @@ class Adversary {
     const { from, to, message } = inFlight[at]!;
     const luck = this.roll(100);
     const { loss, duplicates } = this.rates;
-    // Never duplicate a forward, because its refusal is treated as definite.
+    // Never duplicate a forwarded request: a refusal of it counts as a definite failure, yet the duplicate could
+    // still be applied.
     const again = luck < duplicates && message.kind !== 'forward';
     if (!again) inFlight.splice(at, 1);
     const apart = this.partitioned.includes(from) !== this.partitioned.includes(to);
@@ -136,7 +136,10 @@ class Adversary {
       this.cluster.inject(from, to, message);
   }
 
-  /** Fires a timer on one or two replicas; rival candidates in one term exercise voting. */
+  /**
+   * Fires a timer on one or two replicas. Two produce rival candidates in the same term, which tests the voting
+   * rules.
+   */
   private fireTimers(): void {
     for (let rivals = 1 + this.roll(2); rivals > 0; rivals--) {
       const id = this.roll(this.size);
@@ -158,7 +161,7 @@ class Adversary {
       else cluster.holdDisk(id);
     } else {
       cluster.crash(id);
-      // An immediate restart receives messages sent before the crash.
+      // Sometimes restart at once, so that the replica receives messages sent before its crash.
       if (luck === 1) cluster.restart(id);
     }
   }
@@ -176,7 +179,6 @@ class Adversary {
     if (patience === 0) {
       this.close(client, { outcome: 'unknown', why: 'timed-out', answeredBy: [] });
     } else if (patience === 1 && up) {
-      // Retry the operation, possibly through another replica.
       this.retry(client, waiting, replica);
     }
   }
@@ -195,7 +197,6 @@ class Adversary {
         ? { f: 'read', key }
         : { f: 'update', key, change: { kind: 'pay', amount } };
     const { now } = this.cluster;
-    // Record the invocation before sending the request.
     const id = operationId(client, ordinal);
     this.history.invoke({
       id,

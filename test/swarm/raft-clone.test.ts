@@ -1,4 +1,3 @@
-/** A Raft replica and its clone must be independent; keyframes depend on this. */
 import { expect, test } from 'vitest';
 import type { Input, Out } from '../../src/engine/model.ts';
 import { entriesFrom, termAt } from '../../src/engine/protocol/raft/log.ts';

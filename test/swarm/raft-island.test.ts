@@ -1,6 +1,6 @@
 /**
- * Checks the opening's claims about Raft (beats `agree` and `refused`) over many seeds of `mumbai`: with the
- * island city partitioned, the south fails definitely and the north commits.
+ * Checks the guided intro's claims about Raft (its steps `agree` and `refused`) over many seeds of `mumbai`: with
+ * South Mumbai partitioned, requests fail definitely in the south and commit in the north.
  */
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -14,7 +14,10 @@ vi.setConfig({ testTimeout: 120_000 });
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
 const CUT_AT = 4000 * MS;
-/** Step-down deadline: one election timeout, plus 1 ms because round ids are microsecond timestamps. */
+/**
+ * A leader cut off from its majority steps down by this time: one election timeout, plus 1 ms of slack because
+ * heartbeat round ids are microsecond timestamps.
+ */
 const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
@@ -38,7 +41,6 @@ function leaders(simulation: Simulation): number[] {
     .filter((slot) => simulation.facts(slot)?.role === 'leader');
 }
 
-/** Invokes a client operation and runs past its deadline. */
 function invoke(simulation: Simulation, client: string, what: ClientRequest): OperationRecord {
   const at = simulation.now + 1;
   expect(simulation.intervene({ kind: 'invoke', at, client, act: what })).toBeNull();
@@ -62,19 +64,19 @@ test.each(SEEDS)(
     const [leader = -1, ...others] = leaders(simulation);
     expect({ leader: leader >= 0, others }).toEqual({ leader: true, others: [] });
 
-    // Beat `agree`.
+    // The guided intro's step `agree`: a payment is visible to the other client.
     const first = simulation.clone();
     expect(pay(first, 'asha', 100)).toMatchObject({ outcome: 'ok', data: 500 });
     expect(check(first, 'ravi')).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
     expect(first.measures().agree).toBe(true);
 
-    // After the cut, a southern leader steps down within one election timeout.
     const cutting = { kind: 'cut', at: CUT_AT, fibres: island } as const;
     expect(simulation.intervene(cutting)).toBeNull();
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // Beat `refused`: of four pre-vote probes, one is answered and three are dropped at the cut.
+    // The guided intro's step `refused`: of four pre-vote probes, one is answered and three are dropped at the
+    // cut.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

@@ -18,7 +18,6 @@ import type { ClientConfig } from '../../src/engine/workload/clients.ts';
 import { dice } from './raft-adversary.ts';
 
 const MS = 1000;
-/** Time at which all links heal and all hosts restart. */
 export const REPAIRED_AT = 5000 * MS;
 export const END = 9000 * MS;
 const CLIENTS = 6;
@@ -45,7 +44,6 @@ function drawLatency(roll: Roll): Delay {
   return { kind: 'exponential', min, mean: 5 * MS };
 }
 
-/** Random cuts, heals, crashes and restarts until REPAIRED_AT, when everything recovers. */
 function drawFaults(roll: Roll, fibres: number, hosts: number): ResolvedIntervention[] {
   const faults: ResolvedIntervention[] = [];
   const some = (): number[] =>

@@ -1,4 +1,3 @@
-/** Tests the swarm: correct protocols satisfy their properties, and each injected bug violates its own. */
 import { expect, test, vi } from 'vitest';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -24,7 +23,6 @@ const SEEDS = PROVE ? 2000 : 25;
 const MERGED = PROVE ? 1000 : 8;
 const SERIAL = PROVE ? 10_000 : 20;
 const PAID = PROVE ? 1000 : 5;
-/** Profile with CRDT values, in the Dynamo modes only. */
 const MERGING = {
   ...DEFAULT_PROFILE,
   modes: ['ap', 'tunable'],
@@ -58,7 +56,7 @@ const QUICK = [
   'successor-asks-nobody',
 ];
 
-// PROVE only: `npm test` already does random runs, with new seeds for each commit.
+// Only with PROVE=1, since `npm test` already does random runs with new seeds for each commit.
 test.runIf(PROVE)(`${SEEDS} random runs violate no property`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const caught = trySeed(seed, DEFAULT_PROFILE);
@@ -101,7 +99,7 @@ test('random SERIAL runs are valid, contended, and still have clients after the 
   );
 });
 
-test('generated runs are valid and deterministic, and together cover every property', () => {
+test('generated runs are valid and together cover every property', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
@@ -111,7 +109,8 @@ test('generated runs are valid and deterministic, and together cover every prope
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // The generator never enables read ages, so that existing seeds keep their runs.
+  // The generator never makes reads report their age, because that would change the runs of existing seeds. Enable
+  // it by hand here.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
@@ -162,7 +161,7 @@ test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
   },
 );
 
-test('shrinking leaves a minimal set of faults that violates the same property in time', () => {
+test('shrinking leaves a minimal set of faults that still violates the same property', () => {
   const { profile } = BUGS.find(({ name }) => name === 'majority-of-reachable')!;
   let seed = 1;
   let caught = trySeed(seed, profile);

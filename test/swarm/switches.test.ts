@@ -1,4 +1,3 @@
-/** After repeated mode switches, a service still meets the guarantees of its last mode. */
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';

@@ -20,7 +20,7 @@ test(`${SEEDS} random runs with 200 single-message faults each violate no proper
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = createSimulation(drawRun(1, MESSAGE_FAULTS));
   simulation.runUntil(45_000_000);
-  // Many faults target messages that this run never sends; the rest must take effect.
+  // Many of the 200 faults target messages that this run never sends. Check that more than 30 take effect.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 

@@ -12,7 +12,7 @@ test.each(TRACES)('Dynamo replicas reproduce the golden trace %s', async (name) 
   await expect(text).toMatchFileSnapshot(new URL(name, FOLDER).pathname);
 });
 
-test('every kind of Dynamo note appears in a golden trace', () => {
+test('every kind of Dynamo protocol event appears in a golden trace', () => {
   const seen = TRACES.flatMap((name) => [
     ...play(readFileSync(new URL(name, FOLDER), 'utf8')).notes,
   ]);

@@ -14,7 +14,6 @@ import { Cluster } from './raft/cluster.ts';
 const folder = new URL('./raft/', import.meta.url);
 const files = readdirSync(folder).filter((file) => file.endsWith('.txt'));
 
-/** Parses "pay 400", "read", "write 7" or "cas 0 7" as an operation on register x. */
 function parseOperation([f = '', a, b]: readonly string[]): Operation {
   const key = 'x';
   switch (f) {
@@ -150,7 +149,7 @@ test.each(files)('Raft replicas reproduce the golden trace %s', async (file) => 
   await expect(render(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path.pathname);
 });
 
-test('every kind of Raft note appears in a golden trace', () => {
+test('every kind of Raft protocol event appears in a golden trace', () => {
   const text = files.map((file) => readFileSync(new URL(file, folder), 'utf8')).join('\n');
   const unseen = RAFT_NOTES.filter((note) => !new RegExp(`^ {2}# ${note}\\b`, 'm').test(text));
   expect(unseen).toEqual([]);

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { RaftInspection } from '../../src/engine/index.ts';
 import { alignedLogs, firstColumn, lastColumn } from '../../src/ui/protocols/raft/aligned-logs.ts';
 
-/** A follower whose log entries have the given terms, starting at index `from`. */
 function log(terms: readonly number[], commitIndex: number, from = 0): RaftInspection {
   return {
     protocol: 'raft',
@@ -32,7 +31,7 @@ test('classifies each log cell as committed, uncommitted, conflicting or missing
   ]);
 });
 
-test('the shared log window starts where all logs are available and ends with the longest log', () => {
+test('the displayed range of log indices starts where every log has entries and ends with the longest log', () => {
   const logs = [log([3, 3, 3], 10, 8), log([3, 3], 9, 8), null];
   expect([firstColumn(logs), lastColumn(logs)]).toEqual([8, 10]);
   expect(alignedLogs(logs, 8, 10)[1]?.map(({ entry }) => entry?.index ?? null)).toEqual([

@@ -1,4 +1,3 @@
-/** The "Answered?" table attributes each operation to the client's location at invocation time. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -56,7 +55,7 @@ test('without a partition, counts operations at the site where they were invoked
   ]);
 });
 
-test('names partitioned cities, and counts a client without a local replica on the side it queries', () => {
+test('counts a client without a local replica on the side of the replica that it queries', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

@@ -1,4 +1,3 @@
-/** The mode buttons and the "What is CAP?" dialog. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -37,7 +36,6 @@ async function openCard(): Promise<HTMLElement> {
   return screen.findByRole('dialog', { name: says.title }, SOON);
 }
 
-/** The dialog's verdict on the current run for `term`, such as "Consistency". */
 const verdictFor = (card: HTMLElement, term: string): string | undefined =>
   [...within(card).getByText(term).closest('div')!.querySelectorAll('dd')].at(-1)?.textContent;
 
@@ -109,7 +107,7 @@ describe('changing the mode', () => {
   });
 });
 
-describe('“See why” on a phone', () => {
+describe('“See why” on a client’s card', () => {
   it('explains that a payment sent before the leader loss was detected is pending', async () => {
     const cut: Intervention = { kind: 'cut', at: ms(1600), fibres: ISLAND };
     const house = await played('cp', [cut, pay(ms(1605), 'asha', 400)]);

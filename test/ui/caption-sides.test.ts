@@ -1,4 +1,3 @@
-/** How the caption and the map's side labels describe a partition in custom topologies. */
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
@@ -102,7 +101,7 @@ describe('naming the sides of a partition', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'during the opening, a side label reserves enough width for its longest statement',
+  'during the guided intro, a partition side’s label reserves enough width for its longest status text',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {

@@ -1,4 +1,3 @@
-/** Which host a client uses after being dragged on the map, and how the move is described. */
 import { expect, test } from 'vitest';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -50,7 +49,7 @@ test('moving a client back to a home without a replica names the home, not the r
   );
 });
 
-test('a client named like an opening character takes its home from the scenario', () => {
+test('a client with the same name as one in the guided intro takes its home from the scenario', () => {
   const [asha, ravi] = mumbai.clients;
   if (!asha || !ravi) throw new Error('the stage has two phones');
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);

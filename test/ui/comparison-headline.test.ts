@@ -37,7 +37,7 @@ test.each([
   ['hi-Latn', 'Dono taraf available: AP (100 %) · Linearizable: CP · Sabse tez: AP (3 ms)'],
   ['hi', 'दोनों तरफ़ available: AP (100 %) · Linearizable: CP · सबसे तेज़: AP (3 ms)'],
 ] as const)(
-  'the comparison headline does not depend on the order of the systems, in %s',
+  'the comparison headline does not depend on the order of the compared runs, in %s',
   async (language, text) => {
     const systems = played(['cp', 'ap'], 20, { scenario: 'mumbai-island-cut' });
     expect(await headline(systems, language)).toBe(text);
@@ -45,7 +45,7 @@ test.each([
   },
 );
 
-test('the headline says “none” if no system is available and numbers systems with the same mode', async () => {
+test('the comparison headline says “none” if no compared run is available', async () => {
   const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
   expect(await headline(systems)).toMatch(
     /^Available on both sides: none · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
@@ -64,7 +64,7 @@ test('the headline reports convergence instead of linearizability for mergeable 
   expect(await headline([behind, converged])).toContain('· Converged: AP #2 ·');
 });
 
-test('there is no headline while any system has no replies, is replaying or has an injected bug', async () => {
+test('there is no comparison headline until every run has results that can be compared', async () => {
   const systems = played(['cp', 'ap'], 4, { interventions: [pay(2 * SECOND, 'asha', 100)] });
   const [cp, ap] = systems as [System, System];
   expect(await headline(systems)).not.toBeNull();
@@ -75,7 +75,7 @@ test('there is no headline while any system has no replies, is replaying or has 
   expect(await headline([{ ...cp, scenario }, ap])).toBeNull();
 });
 
-test('after a partition heals, each side keeps its availability and later requests count separately', () => {
+test('after a partition heals, the comparison keeps each side’s availability during it', () => {
   const [cp] = played(['cp'], 40, { scenario: 'mumbai-island-cut' });
   const { sides, all } = availabilityBars(metricsOf(cp!.slice));
   expect(sides.map(({ name, answered }) => [name, answered > 0])).toEqual([

@@ -1,4 +1,3 @@
-/** The side-by-side comparison, driven through accessible names and keyboard shortcuts. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { en as says } from '../../src/i18n/compare/en.ts';
@@ -34,7 +33,6 @@ async function openComparison(house: RenderedApp): Promise<void> {
 const system = (n: number, of = 3) =>
   within(screen.getByRole('region', { name: says.system({ n, of }) }));
 
-/** The bar values of system `n`, by label. */
 const bars = (n: number): Record<string, string> =>
   Object.fromEntries(
     system(n)
@@ -60,7 +58,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
   const { app } = house.theatre;
-  // Simulates each system independently, as the CLI would.
+  // Simulates each compared run independently, as the CLI would.
   const alone = [app, ...app.comparedApps()].map(({ store }) => {
     const simulation = createSimulation(store.getState().run);
     simulation.runUntil(house.state().playhead);
@@ -84,7 +82,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   }
 });
 
-test('an intervention applies to all compared systems, and per-side figures remain after the repair', async () => {
+test('an intervention applies to all compared runs', async () => {
   const house = await compared();
   fireEvent.keyDown(document.body, { key: '1' });
   house.until(({ playhead }) => playhead > 4_000_000);
@@ -109,8 +107,8 @@ test('an intervention applies to all compared systems, and per-side figures rema
   system(2).getByRole('button', { name: /^Not linearizable/ });
 });
 
-test('each compared system shows its mode immediately and a progress bar while it catches up', async () => {
-  // Delays the other systems' worker messages beyond the end of the test.
+test('each compared run shows a progress bar while it catches up', async () => {
+  // Delays the worker messages of the other compared runs beyond the end of the test.
   const house = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
   expect(modes).toEqual(['cp', 'ap', 'tunable']);
@@ -124,7 +122,7 @@ test('each compared system shows its mode immediately and a progress bar while i
   }
 });
 
-test('three compared systems under traffic re-render at most five times a second', async () => {
+test('three compared runs under traffic re-render at most five times a second', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
   act(() => house.theatre.app.actions.refit('crowd.size', 12));
@@ -137,7 +135,7 @@ test('three compared systems under traffic re-render at most five times a second
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
-test('each compared system has its own mode and dialogs, and closing the comparison keeps the run', async () => {
+test('each compared run has its own mode and dialogs', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
@@ -147,7 +145,6 @@ test('each compared system has its own mode and dialogs, and closing the compari
   house.settle();
   expect(first?.store.getState().mode).toBe('tunable');
   expect(house.state().mode).not.toBe('tunable');
-  // A dialog's title names the system that it belongs to.
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
   const numbers = await screen.findByRole(
     'dialog',
@@ -174,7 +171,6 @@ test('each compared system has its own mode and dialogs, and closing the compari
   expect(house.state().playhead).toBeGreaterThanOrEqual(playhead);
 });
 
-/** Sets Tunable to R = 2 and W = 1, then opens the comparison. */
 async function tunedComparison() {
   const house = await renderApp({ free: true });
   const changes = [
@@ -186,7 +182,7 @@ async function tunedComparison() {
   return house;
 }
 
-test('custom R and W apply only to the Tunable system, not to the compared AP system', async () => {
+test('custom R and W apply only to the Tunable run, not to the compared AP run', async () => {
   const house = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
@@ -197,7 +193,7 @@ test('custom R and W apply only to the Tunable system, not to the compared AP sy
   });
 });
 
-test('custom R and W are restored in any compared system that is switched to Tunable', async () => {
+test('custom R and W are restored in any compared run that is switched to Tunable', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
@@ -207,7 +203,6 @@ test('custom R and W are restored in any compared system that is switched to Tun
     system(n, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
   };
   expectNumbersBack(2, 3);
-  // System 3 becomes system 2 and keeps its saved Tunable settings.
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));
   house.settle();
   expectNumbersBack(2, 2);
@@ -216,7 +211,7 @@ test('custom R and W are restored in any compared system that is switched to Tun
   expectNumbersBack(3, 3);
 });
 
-test('flags a compared system whose mode is overridden by the service’s own R and W', async () => {
+test('flags a compared run whose mode is overridden by the service’s own R and W', async () => {
   const house = await renderApp({ free: true });
   const scenario = structuredClone(builtIn('mumbai')!);
   Object.assign(scenario.services['main']!, { write: 1, read: 2 });
@@ -228,7 +223,7 @@ test('flags a compared system whose mode is overridden by the service’s own R 
   expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
 });
 
-test('“Repair all” heals a fault that exists only in a compared system', async () => {
+test('“Repair all” heals a fault that exists only in a compared run', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   const { run } = house.state();
@@ -246,7 +241,7 @@ test('“Repair all” heals a fault that exists only in a compared system', asy
   expect(repair).toBeDisabled();
 });
 
-test('comparing two branches of one system describes how their interventions differ', async () => {
+test('comparing two branches of one run describes how their interventions differ', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   fireEvent.keyDown(document.body, { key: '1' });
@@ -260,7 +255,7 @@ test('comparing two branches of one system describes how their interventions dif
   await system(2, 2).findByText(/^Without the cut/, {}, SOON);
 });
 
-test('in presenter view, each caption names the compared system that it describes', async () => {
+test('in presenter view, each caption names the compared run that it describes', async () => {
   const house = await compared();
   const press = (key: string): void => {
     fireEvent.keyDown(document.body, { key });

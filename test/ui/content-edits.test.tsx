@@ -1,4 +1,3 @@
-/** Editing a shared list and a shared text from the phones, during and after a partition. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
@@ -27,7 +26,6 @@ const answered = (house: RenderedApp, client: string): void =>
 const signs = ({ state }: RenderedApp) =>
   state().slice.signs?.flatMap((sign) => (sign ? [sign.items.join('\n')] : []));
 
-/** Types `text` into the labelled field and submits its form. */
 function send(sheet: HTMLElement, label: string, text: string): void {
   const field = within(sheet).getByLabelText(label);
   fireEvent.change(field, { target: { value: text } });
@@ -46,10 +44,9 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(within(meera).getByLabelText('What to add')).toHaveValue('');
   const off = { name: 'Take off: marigolds, 2 kg' };
   expect(within(meera).getByRole('button', off)).toBeVisible();
-  // Kabir has not read the list yet.
+  // Kabir has not read the list yet, so he has no item to remove.
   expect(within(kabir).queryByRole('button', off)).toBeNull();
   house.until(({ slice }) => slice.signs?.every((sign) => !sign || sign.items.length > 0) === true);
-  // The map's value labels show each replica's list.
   expect(steady(house.state().slice)).not.toBe(empty);
   const drawn = mapModel(house.words, house.state(), [], false).signs;
   expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
@@ -72,7 +69,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
-test('text is appended at the writer’s last position, and oversized text fails with a size limit', async () => {
+test('new text is appended after what its writer last wrote', async () => {
   const house = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {

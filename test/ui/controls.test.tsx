@@ -1,4 +1,3 @@
-/** The choice row, the scoreboard, its cases and side by side, for systems on the real engine. */
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -22,7 +21,6 @@ async function openSystem(name: string, stage: Run['scenario'] = name): Promise<
   return house;
 }
 
-/** Plays on for so many seconds, and pauses. */
 function advance(house: RenderedApp, seconds: number): void {
   const { actions } = house.theatre.app;
   const end = house.state().playhead + seconds * SECOND;
@@ -33,7 +31,7 @@ function advance(house: RenderedApp, seconds: number): void {
   house.settle();
 }
 
-/** Lets the workers answer until the assertions hold. */
+/** Delivers worker messages until the assertions pass. */
 const eventually = (house: RenderedApp, check: () => void) =>
   waitFor(() => {
     house.settle();
@@ -65,7 +63,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('marks an overdraft as failed, lists who paid, and leads to the moment of a payment', async () => {
+it('an overdraft on the scoreboard opens a list of the payments that caused it', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -111,7 +109,7 @@ it('calls a wallet overdrawn once its replicas have merged, but not under CP', a
   await eventually(house, () => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('steps through the choices with M, and gives each view its own scoreboard', async () => {
+it('the M key cycles through the case study’s strategy options', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -130,7 +128,7 @@ it('steps through the choices with M, and gives each view its own scoreboard', a
   expect(screen.getByRole('region', { name: 'Consistency' })).toHaveTextContent('Not checked');
 });
 
-it('opens the reconciliation for the stored panel `bill`, and shows a listed wallet on the map', async () => {
+it('the saved panel id `bill` opens the reconciliation of payments with balances', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(radio(/^LWW/));
@@ -141,7 +139,7 @@ it('opens the reconciliation for the stored panel `bill`, and shows a listed wal
   advance(house, 2);
   house.theatre.app.actions.openPanel('bill');
   await eventually(house, () => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
-  // Shortened or not, the column adds up to its last row.
+  // The column must sum to its last row, whether the list is collapsed or expanded.
   const addsUp = (): void => {
     const column = screen
       .getAllByRole('cell')
@@ -189,7 +187,7 @@ it('never calls payments linearizable, and compares the rupees created with and 
   });
 });
 
-it('sets a slider, and compares its steps under their names', async () => {
+it('the values of a case study’s setting can be selected and compared side by side', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   await user.click(screen.getByRole('button', { name: 'Settings' }));
@@ -220,7 +218,7 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
   }
 });
 
-it('gives a scenario that is no system the modes, and the reconciliation of its ledger', async () => {
+it('offers the modes and the ledger’s reconciliation for a scenario that is not a case study', async () => {
   const {
     services,
     clients,

@@ -1,4 +1,7 @@
-/** Dashboard figures must match `simulate --json`, and dashed lines must match the other mode's run. */
+/**
+ * The dashboard's numbers must match `simulate --json`, and the dashed chart lines, which show the other mode,
+ * must match that mode's run.
+ */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -29,7 +32,6 @@ const cut = (fibres: readonly string[]): Intervention => ({
   fibres: [...fibres],
 });
 
-/** Waits until both the current run and the other mode's run reach the playhead. */
 function waitForPlayhead(house: RenderedApp): void {
   house.until(
     ({ replaying, rewinding, slice, playhead, otherMode }) =>
@@ -89,7 +91,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'under %s, figures match simulate --json and dashed lines match the run under %s',
+    'under %s, the metrics match simulate --json and the comparison lines match the run under %s',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -136,7 +138,7 @@ describe.each([
   );
 });
 
-test('after a repair, availability restarts its count and lists an unavailable site separately', async () => {
+test('after a repair, the dashboard counts availability afresh', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(4000), fibres: ISLAND },
@@ -213,7 +215,7 @@ test.each([
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('clicking a dashboard figure lists exactly the operations that it counts', async () => {
+test('clicking a number on the dashboard lists exactly the operations that it counts', async () => {
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
   const { availability, consistency } = await simulated(house);
   const opened = (name: RegExp): number => {
@@ -230,7 +232,7 @@ test('clicking a dashboard figure lists exactly the operations that it counts', 
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('a violation by the user’s phones is explained in preference to earlier background violations', async () => {
+test('the dashboard explains a violation caused by the user in preference to earlier background ones', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -263,7 +265,7 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
   }
 });
 
-test('shows the charts as a table, with one checkbox hiding the other mode in both views', async () => {
+test('one checkbox hides the other mode in both the charts and their table', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   fireEvent.click(screen.getByRole('button', { name: 'Table' }));
   const panel = await screen.findByRole(

@@ -1,4 +1,4 @@
-/** Decisions and the grid, on the real engine. The batch worker runs in this process, a message at a time. */
+/** The batch worker runs in this process, one message at a time. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -7,7 +7,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import { builtInSystem, valuesOf } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { OpenTrial } from '../../src/worker/batch/client.ts';
-import { sample } from '../../src/worker/batch/sample.ts';
+import { runSamples } from '../../src/worker/batch/sample.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 
@@ -18,7 +18,9 @@ const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
 vi.mock('../../src/worker/batch/client.ts', () => {
   const openTrial: OpenTrial = (question, hear) => {
     const samples = question.kind === 'sample' ? question.samples : [];
-    batch.waiting = samples.map((one) => () => sample({ kind: 'sample', samples: [one] }, hear));
+    batch.waiting = samples.map(
+      (one) => () => runSamples({ kind: 'sample', samples: [one] }, hear),
+    );
     return () => void (batch.waiting = []);
   };
   return { openTrial };
@@ -46,7 +48,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await screen.findByRole('dialog', { name: panel }, SOON) };
 }
 
-it('takes a decision back by keyboard, counts the ending again, and undoes it', async () => {
+it('switching off one of a scenario’s decisions recomputes the outcome', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -69,7 +71,7 @@ it('takes a decision back by keyboard, counts the ending again, and undoes it', 
   await button('Take back: Switch orders to AP');
 });
 
-it('moves a decision on top of a strategy, with what the operator saw by then, and a link keeps it', async () => {
+it('moving one of a scenario’s decisions in time replays the run with the new time', async () => {
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   const chosen = { path: 'strategy', value: 'stay' };
   actions.tune([chosen]);
@@ -80,7 +82,7 @@ it('moves a decision on top of a strategy, with what the operator saw by then, a
   measureNext();
   expect(row()).toMatch(/^05:00Operator: .* refused (\d\d) of \1 requests\.$/);
 
-  // Dragging only shows the time.
+  // Dragging updates only the displayed time; the setting changes on release.
   fireEvent.input(slider('Switch orders to AP'), { target: { value: 35 * SECOND } });
   settled(house);
   expect(row()).toMatch(/^03:30/);
@@ -101,7 +103,7 @@ it('moves a decision on top of a strategy, with what the operator saw by then, a
   expect(house.state().run.settings).toEqual(moved);
 });
 
-it('lists the decisions of a scenario file that is no system', async () => {
+it('lists the decisions of a scenario file that is not a case study', async () => {
   const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
@@ -120,7 +122,7 @@ it('lists the decisions of a scenario file that is no system', async () => {
   await button(/^Restore: /);
 });
 
-it('measures a grid cell by cell, stops and continues, and opens the run of a cell', async () => {
+it('the strategy comparison grid is measured cell by cell, and can be stopped and resumed', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));

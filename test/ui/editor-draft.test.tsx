@@ -1,4 +1,3 @@
-/** The scenario editor in the real app: saving, running and incomplete drafts. */
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
@@ -13,7 +12,7 @@ import { renderApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-it('after a run, the editor shows the live settings and interventions; undo restores the draft', async () => {
+it('after a scenario has been run, the editor shows the run’s current settings and interventions', async () => {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
   change(within(panel).getByLabelText(en.begin.label), 'cities');
@@ -35,7 +34,7 @@ it('after a run, the editor shows the live settings and interventions; undo rest
   expect(draftIn(house)).toEqual(built);
 });
 
-it('an unsaved draft survives a reload, and undo returns to the running scenario', async () => {
+it('an unsaved draft survives a reload', async () => {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
   unfold(panel, en.sections.whole);
@@ -50,7 +49,6 @@ it('an unsaved draft survives a reload, and undo returns to the running scenario
   editor.undo();
   expect(editor.store.getState().draft.name).toBe('mumbai');
   again.app.stop();
-  // Undoing the last edit clears the stored draft.
   expect(openAppHarness({ saved: house.theatre.saved }).saved.get('cap-local-draft')).toBe('');
 });
 
@@ -126,7 +124,7 @@ it.each(['number', 'string'] as const)(
   },
 );
 
-it('the user’s interventions join the draft’s timeline, and Run runs that draft', async () => {
+it('the user’s interventions are added to the draft’s timeline', async () => {
   const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   act(() => actions.cut(['harbour']));

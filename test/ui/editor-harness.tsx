@@ -1,4 +1,3 @@
-/** Helpers for driving the scenario editor in the real app. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { Scenario } from '../../src/engine/index.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';

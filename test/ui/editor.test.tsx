@@ -1,4 +1,3 @@
-/** The scenario editor in the real app: each kind of field and intervention, renaming, and undo. */
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { BUILT_IN } from '../../src/engine/index.ts';
@@ -20,7 +19,7 @@ import { renderApp } from './render-app.tsx';
 vi.setConfig({ testTimeout: 120_000 });
 
 it('a new intervention of each kind is valid in every scenario that supports the kind', () => {
-  // upi-evening is skipped: it only adds background traffic to the small bank topology.
+  // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
       const next = defaultIntervention(scenario, kind, 1_000_000);
@@ -73,7 +72,7 @@ it('every intervention kind can be selected in the timeline, and each selection 
   expect(draftIn(house).timeline).toHaveLength(1);
 });
 
-it('typing in one field is a single undo step, and a cleared required number is flagged as missing', async () => {
+it('typing in one field is a single undo step', async () => {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
   unfold(panel, en.sections.whole);
@@ -221,7 +220,7 @@ it('a duplicate name stays pending in its field and is applied once the name is 
   expect(undo).toBeDisabled();
 });
 
-it('clicking a problem expands its section and focuses the field; Ctrl+Z undoes the edit', async () => {
+it('clicking a validation error expands its section and focuses the field', async () => {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
   unfold(panel, en.sections.whole);
@@ -242,7 +241,7 @@ it('clicking a problem expands its section and focuses the field; Ctrl+Z undoes 
   expect(duration).toHaveValue(-1);
 });
 
-it('removing a site reports its removed dependents, and only the newest added site is expanded', async () => {
+it('removing a site reports the dependent items that were removed with it', async () => {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
   unfold(panel, 'Vashi');
@@ -289,7 +288,6 @@ it('shows a file-open error next to the draft’s status until the next edit', a
   fireEvent.change(within(panel).getByLabelText(en.open), { target: { files: [file] } });
   const said = await within(panel).findByRole('alert', {}, { timeout: 60_000 });
   expect(said).toHaveTextContent(/^This file was not opened\./);
-  // The error sits with the status, outside the scrolling area.
   expect(said.parentElement).toContainElement(within(panel).getByText(en.runs));
   expect(draftIn(house)).toEqual(before);
   unfold(panel, en.sections.whole);
@@ -328,7 +326,7 @@ it('a timeline request offers only the operations and fields that its key’s da
   expect(fields()).toEqual({ kind: 'act', name: 'insert', fields: { at: 4, text: 'oil ' } });
   expect(problemsOf(draftIn(house))).toEqual([]);
   change(field(en.fields.client), 'sunita');
-  // The likes counter merges, so it offers no overwrite.
+  // The likes counter is a CRDT, so the editor offers no operation that overwrites it.
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
   change(within(panel).getByLabelText(en.ofKept('likes').fields.amount), '3');

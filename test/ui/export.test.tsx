@@ -1,4 +1,3 @@
-/** Exported tables must match the page's numbers, and exported images must be self-contained. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { csvOf, mergeTables } from '../../src/ui/panels/export/csv.ts';
@@ -49,7 +48,6 @@ async function playConflictingRun(): Promise<RenderedApp> {
   return house;
 }
 
-/** Clicks the named button in the Share dialog and returns the downloaded file's text. */
 async function saved(name: string): Promise<string> {
   const blobs: Blob[] = [];
   const create = vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
@@ -120,7 +118,7 @@ it('the per-second export matches the charts’ data', async () => {
   );
 });
 
-it('in a comparison, the export includes every system', async () => {
+it('in a comparison, the export includes every compared run', async () => {
   const house = await playConflictingRun();
   const { run } = house.state();
   house.theatre.app.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);

@@ -1,4 +1,3 @@
-/** The "Break more" panel in the real app: injecting each fault, rejecting a repeat, and undo. */
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -28,7 +27,6 @@ async function opened(): Promise<{ house: RenderedApp; panel: HTMLElement }> {
   return { house, panel };
 }
 
-/** Waits until the app announces `sentence` for the latest intervention. */
 async function expectAnnounced(house: RenderedApp, sentence: string): Promise<void> {
   house.settle();
   expect(await screen.findByText(sentence, {}, SOON)).toBeInTheDocument();
@@ -130,7 +128,7 @@ const CASES: readonly Case[] = [
 
 describe('injecting a fault', () => {
   it.each(CASES)(
-    'announces the fault, rejects a repeat, and supports undo and redo: $done',
+    'announces the fault and supports undo and redo: $done',
     async ({ part, deed: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);
@@ -151,7 +149,7 @@ describe('injecting a fault', () => {
     },
   );
 
-  it('crashes and restarts a replica, which stays selected after it loses leadership', async () => {
+  it('a crashed leader stays selected in the panel so that it can be restarted', async () => {
     const { house, panel } = await opened();
     press('Restart', panel);
     await expectAnnounced(house, 'BKC has not crashed: nothing to restart.');
@@ -170,7 +168,7 @@ describe('injecting a fault', () => {
     );
   });
 
-  it('accepts a typed clock skew on Enter and disables Set for an out-of-range value', async () => {
+  it('accepts a typed clock skew only if it is within range', async () => {
     const { house, panel } = await opened();
     const clock = within(panel).getByRole('group', { name: 'Clock skew' });
     pick('Other, in ms', '-750', clock);
@@ -223,7 +221,7 @@ describe('the reachability grid', () => {
   });
 });
 
-it('during a storm, the link table marks the link and adds the storm’s packet loss', async () => {
+it('the link table includes the packet loss that a storm adds to a link', async () => {
   const { house, panel } = await opened();
   press('A cable', panel);
   const cells = (): (string | null)[] => {

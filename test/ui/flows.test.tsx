@@ -1,4 +1,3 @@
-/** Phones, the trail and the map's marks for flows and sums, on the real engine. */
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -37,7 +36,7 @@ async function openUpi(): Promise<RenderedApp> {
 const press = (key: string) => fireEvent.keyDown(document.body, { key });
 const phone = (name = 'Meera') =>
   screen.getByRole('region', { name: new RegExp(`^${name}’s phone`) });
-/** Without a style sheet the wide and the narrow one are both there. */
+/** Without CSS, both the wide and the narrow variant are rendered. */
 const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
 const calls = (): string[] =>
   within(trail())
@@ -49,7 +48,7 @@ const tag = (name: string | RegExp) => screen.findByRole('img', { name }, SOON);
 const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
   slice.flows?.trails[client];
 
-it('by keys alone: a payment is Pending, the phone knows less than the trail, and it ends as paid', async () => {
+it('a payment made during a partition shows as Pending and ends as paid', async () => {
   const house = await openUpi();
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -82,7 +81,7 @@ it('by keys alone: a payment is Pending, the phone knows less than the trail, an
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('shows a credit whose reply was lost, and the money that a hasty refund makes of it', async () => {
+it('shows a credit whose reply was lost, and the money created by refunding on timeout', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.theatre.app.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -106,7 +105,7 @@ it('shows a credit whose reply was lost, and the money that a hasty refund makes
   expect(panel).toHaveTextContent('may pay the same rupees twice');
 });
 
-it('pays the chosen payee and amount, and follows whoever paid or was chosen last', async () => {
+it('pays the chosen amount to the chosen payee', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   await user.selectOptions(
@@ -123,7 +122,7 @@ it('pays the chosen payee and amount, and follows whoever paid or was chosen las
   expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
 });
 
-it('marks an open circuit breaker on the map, and tells the phone that nothing was debited', async () => {
+it('an open circuit breaker is marked on the map and reported to the payer', async () => {
   const house = await openUpi();
   const path = 'services.switch.raft.breaker';
   house.theatre.app.actions.tune([
@@ -161,7 +160,7 @@ it.each(['hi-Latn', 'hi'] as const)('names a payment’s calls in %s', async (la
   }, SOON);
 });
 
-it('follows a table of the user’s own, by its own names', async () => {
+it('displays a user-defined multi-step transaction with its own call and stage names', async () => {
   const flow = {
     request: 'pay',
     calls: { charge: { act: 'take', service: 'till' } },
@@ -203,7 +202,7 @@ it('follows a table of the user’s own, by its own names', async () => {
   await screen.findByRole('button', { name: /₹400, till/ }, SOON);
 });
 
-it('shows each city’s part of a wallet, what a replica lacks, and the sum below zero', async () => {
+it('shows how much each city has contributed to a merged wallet', async () => {
   const house = await open('paytm');
   const { actions } = house.theatre.app;
   press('1');

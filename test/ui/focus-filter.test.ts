@@ -1,4 +1,3 @@
-/** The event log and the space-time diagram show only the focused service and key, plus the network. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
@@ -18,7 +17,7 @@ const focusedOn = (service: string, key: string): Scenario => ({
   shown: { service, key },
 });
 
-test('the event log shows only the focused service and key, plus link events', () => {
+test('the event log shows only the service and key being viewed, plus link events', () => {
   const simulation = createSimulation(runOf({ scenario }));
   simulation.runUntil(10.5 * SECOND);
   const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
@@ -49,7 +48,7 @@ test('the event log filters by key when one service stores several keys', () => 
   expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));
 });
 
-test('the space-time diagram shows only the focused service’s replicas and clients', () => {
+test('the space-time diagram shows only the replicas and clients of the service being viewed', () => {
   const shown = focusedOn('seats', 'seats');
   const people = diagramClients(shown);
   expect(people.map((client) => shown.clients[client]!.service)).toEqual([

@@ -1,4 +1,3 @@
-/** Changing the focused service and key updates labels, phones and mode, but not the run. */
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { tunableOf } from '../../src/store/run/tunable.ts';
@@ -27,7 +26,7 @@ test('the trains scenario offers look-up and announce actions and no payment wor
   expect(document.body.textContent).not.toMatch(/₹|balance/);
 });
 
-test('focusing another service shows its clients and targets its mode without changing the run', async () => {
+test('viewing another service shows its clients without changing the run', async () => {
   const house = await openSystem('merging');
   const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' }, LATE);
   const { run } = house.state();
@@ -44,7 +43,7 @@ test('focusing another service shows its clients and targets its mode without ch
   }, LATE);
 });
 
-test('the mode selector and quorum settings apply to the focused service', async () => {
+test('the mode selector and quorum settings apply to the service being viewed', async () => {
   const house = await openSystem('merging');
   const { actions } = house.theatre.app;
   act(() => actions.lookAt({ service: 'shared', key: 'list' }));
@@ -66,7 +65,7 @@ test('the mode selector and quorum settings apply to the focused service', async
   }, LATE);
 });
 
-test('mergeable data is judged by convergence, and a list’s phone has no Like button', async () => {
+test('CRDT data is judged by convergence instead of linearizability', async () => {
   const house = await openSystem('merging');
   await screen.findByRole('button', { name: 'Sunita: Like' }, LATE);
   house.until(({ slice }) => slice.operations.length > 20);

@@ -1,4 +1,3 @@
-/** The systems gallery and its "Show me" demos, tested against the real engine. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -30,14 +29,13 @@ async function openPanel(house: RenderedApp): Promise<HTMLElement> {
   return screen.findByRole('dialog', { name: name! }, SOON);
 }
 
-/** Lets the try that has just been started pass, up to its ending. */
+/** Plays the scripted demo that has just been started, up to its closing text. */
 async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const [title, see] = [text[`try.${id}`]!, text[`try.${id}.see`]!];
   house.theatre.app.actions.setSpeed(1);
   house.settle();
   expect(screen.queryByRole('dialog')).toBeNull();
-  // While seeking to the demo's start, the caption shows the demo's title.
   if (house.state().replaying !== null) await waitFor(() => expect(caption()).toBe(title));
   house.until(({ playing }) => playing);
   await waitFor(() => expect(caption()).toBe(says.shown({ title, see })));
@@ -48,7 +46,6 @@ async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<v
   return house.state();
 }
 
-/** Starts a try from the panel. */
 async function show(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const name = says.showThis({ title: text[`try.${id}`]! });
@@ -56,7 +53,7 @@ async function show(house: RenderedApp, id: string, meanwhile?: () => Promise<vo
   return watch(house, id, meanwhile);
 }
 
-/** What the panel says the run came to, once it is measured. */
+/** Waits until the panel's summary of the run matches `text`. */
 async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   const panel = await openPanel(house);
   await waitFor(() => {
@@ -67,7 +64,7 @@ async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   return panel;
 }
 
-it('opens the gallery by keyboard and loads the chosen system', async () => {
+it('opens the gallery by keyboard and loads the chosen case study', async () => {
   const user = userEvent.setup();
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
@@ -83,7 +80,7 @@ it('opens the gallery by keyboard and loads the chosen system', async () => {
   expect(await button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('offers one try at a time over the map, and leads from each ending to the next try', async () => {
+it('offers one demo at a time, each ending with a link to the next', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await button(says.nextTry));
@@ -99,18 +96,17 @@ it('offers one try at a time over the map, and leads from each ending to the nex
   expect(house.state().panel).toBe('systems');
 });
 
-it('the “wait” demo counts unanswered reads and is undone in a single step', async () => {
+it('the “wait” demo counts unanswered reads', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
   await screen.findByRole('slider', {}, SOON);
   const { slice, run, notice } = await show(house, 'wait');
-  // No notice about seeking back, which would cover the map.
+  // The demo's seek must not show the "viewing the past" notice, which would cover the map.
   expect(notice).toBeNull();
   expect(slice.cuts).toHaveProperty('dadar-andheri');
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
   expect(caption()).toMatch(/^The minority side was unavailable: [1-9]\d* reads? /);
-  // The demo's steps are recorded as ordinary interventions.
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
   const { actions } = house.theatre.app;
   actions.undo();
@@ -125,7 +121,7 @@ it('the “wait” demo counts unanswered reads and is undone in a single step',
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('common claims are collapsed by default and shown next to the run’s measurements', async () => {
+it('a case study’s commonly heard claims are shown next to the run’s measurements', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -167,7 +163,6 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(told).toMatchObject({ outcome: 'ok' });
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
-  // The mode's label is "Bounded staleness" instead of "Always answer".
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.theatre.app.actions.play(true));
   expect(caption()).toMatch(/ Every side answers until its replicas are too stale\.$/);
@@ -178,7 +173,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('the “control” demo resets earlier cuts and settings, then serves reads while all writes fail', async () => {
+it('the “control” demo serves reads while all writes fail', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -197,7 +192,7 @@ it('the “control” demo resets earlier cuts and settings, then serves reads w
   await soFar(house, /^The minority side was unavailable/);
 });
 
-it('a demo’s caption shows an outcome only after the reply and only while its key is in focus', async () => {
+it('a demo’s caption shows an outcome only after the reply has arrived', async () => {
   const house = await opened('trains');
   const refused = trains['try.wait.1'];
   const byHand = () => house.state().slice.operations.find((one) => one.byHand);
@@ -217,7 +212,7 @@ it('a demo’s caption shows an outcome only after the reply and only while its 
   });
 });
 
-it('the seats demo sells the same seats to three buyers and shows their phones', async () => {
+it('the seats demo sells the same seats to three buyers', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
   const { phones } = house.state().slice;

@@ -1,4 +1,3 @@
-/** Each glossary entry's example run must demonstrate what the entry claims. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   SYSTEMS,
@@ -70,8 +69,8 @@ const numbers = (it: Simulation) =>
   SYSTEMS.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
 const SOUTH = new Set(['nariman-point', 'worli']);
 /**
- * Per side of the island partition, the distinct answered (true) or unanswered (false) results of requests invoked
- * between `from` and `to` seconds.
+ * For each side of the South Mumbai partition, the set of results (true = answered, false = unanswered) of the
+ * requests invoked between `from` and `to` seconds.
  */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
   const asked = history.filter(

@@ -134,7 +134,7 @@ describe('a glossary term in the UI', () => {
     expect(link).toHaveFocus();
   });
 
-  it('pauses playback and shortcuts while its entry is open, and the entry links other terms', async () => {
+  it('pauses playback and shortcuts while its entry is open', async () => {
     const { house } = await openPage();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);
@@ -150,10 +150,10 @@ describe('a glossary term in the UI', () => {
     house.until((state) => state.playhead > playhead);
   });
 
-  it('does not advance a lesson when clicked, and Enter advances it again after the entry closes', async () => {
+  it('does not advance a lesson when clicked', async () => {
     const { run, player } = await openPage();
     const { lessons } = await loadLearn('en');
-    // Finds a step that contains a glossary term and plays nothing.
+    // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
       lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
         const text = (lessons as Record<string, Record<string, string>>)[lesson.id]![say!]!;

@@ -1,4 +1,3 @@
-/** The injected-bugs panel and its warning banner. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { BUGS, builtIn } from '../../src/engine/index.ts';
@@ -47,7 +46,7 @@ it('lists every applicable bug with a description, the current protocol’s bugs
   );
 });
 
-it('an injected bug shows a banner, is saved in the link, and is removed by one click or by undo', async () => {
+it('an injected bug shows a banner from which it can be removed', async () => {
   const house = await renderApp({ free: true });
   const panel = await openBugsPanel(house);
   expect(findBanner()).toBeNull();
@@ -77,7 +76,7 @@ it('an injected bug shows a banner, is saved in the link, and is removed by one 
   expect(findBanner()).toBeNull();
 });
 
-it('injecting another protocol’s bug switches the mode, and switching back hides the banner', async () => {
+it('injecting another protocol’s bug switches to that protocol’s mode', async () => {
   const house = await renderApp({ free: true });
   const panel = await openBugsPanel(house);
   fireEvent.click(bugRadio(panel, OLDER_WINS));
@@ -108,7 +107,7 @@ it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims line
   await screen.findByText('Paxos: linearizable', {}, SOON);
 });
 
-it('the banner reports and removes a bug in a compared system', async () => {
+it('the banner reports and removes a bug in a compared run', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -140,7 +139,7 @@ it('the banner removes a bug that is set in an opened scenario file', async () =
   expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
 });
 
-it('starting the opening clears injected bugs', async () => {
+it('starting the guided intro clears injected bugs', async () => {
   const house = await renderApp({ free: true });
   const panel = await openBugsPanel(house);
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
@@ -156,7 +155,7 @@ it('starting the opening clears injected bugs', async () => {
   }
 });
 
-it('the bug search opens a failing random run shortly before the violation and pauses at it', async () => {
+it('the bug search opens a failing random run and pauses at its violation', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];
@@ -195,7 +194,6 @@ it('the bug search opens a failing random run shortly before the violation and p
   )!;
   expect(house.state()).toMatchObject({ panel: 'inspector', inspected: host });
   expect(Number(entry)).toBeGreaterThan(0);
-  // Confirms that the property is violated at this time, and only with the bug.
   const whole = { ...run, scenario: house.state().scenario };
   expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();
   fireEvent.click(screen.getByRole('button', { name: says.putRight }));

@@ -1,4 +1,3 @@
-/** The event log, replica inspector and model card, tested in the real app. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { State } from '../../src/store/state/state.ts';
@@ -22,7 +21,6 @@ const answered = (house: RenderedApp, count: number): void =>
     ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
   );
 
-/** Opens a panel from the More menu and waits for its lazy chunk and first data. */
 async function open(house: RenderedApp, row: RegExp, title: string | RegExp): Promise<HTMLElement> {
   openMenu(house);
   click(row);
@@ -112,7 +110,7 @@ describe('the event log', () => {
     expect(here.some((line) => line.includes('Nariman Point refuses'))).toBe(false);
   });
 
-  it('is modeless, updates as the run continues, and discards its data when closed', async () => {
+  it('updates live while the run continues', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     const panel = await open(house, /^Event log/, 'Event log');
@@ -206,7 +204,7 @@ describe('the replica inspector', () => {
   });
 });
 
-describe('the model card', () => {
+describe('the “Model and limits” panel', () => {
   it('lists the current timeouts and the source of each delay', async () => {
     const house = await renderApp({ free: true });
     house.settle();
@@ -250,7 +248,7 @@ describe('the model card', () => {
     expect(screen.getByRole('dialog', { name: 'More' })).toBeVisible();
   });
 
-  it('compares the defaults with upstream’s and applies the upstream values in one undoable step', async () => {
+  it('applies the real systems’ default settings in one undoable step', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     press('q');
@@ -277,7 +275,6 @@ describe('the model card', () => {
     expect(heads()).toEqual(['What', 'Ours', 'etcd, now']);
     expect(within(card).getByRole('status')).toHaveTextContent('As shipped is on');
     expect(within(card).getByRole('button', { name: 'Ours again' })).toHaveFocus();
-    // After a mode change, that mode's upstream values apply, and the page shows an indicator.
     act(() => house.theatre.app.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     house.settle();
@@ -292,7 +289,7 @@ describe('the model card', () => {
     expect(screen.queryByRole('button', { name: /^As shipped/ })).toBeNull();
   });
 
-  it('lists settings that override the upstream defaults and keeps them when switching back', async () => {
+  it('keeps the user’s own settings when the real systems’ defaults are switched on and off', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     const { actions } = house.theatre.app;
@@ -309,7 +306,7 @@ describe('the model card', () => {
     expect(house.state().run.settings).toEqual([set[0]]);
   });
 
-  it('hides the “As shipped” button during the opening', async () => {
+  it('hides the “As shipped” button during the guided intro', async () => {
     const house = await renderApp();
     act(() => house.theatre.app.actions.openPanel('model'));
     const card = await screen.findByRole('dialog', { name: 'Model and limits' }, SOON);

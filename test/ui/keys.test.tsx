@@ -36,7 +36,7 @@ describe('after a button is clicked with a pointer', () => {
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter advances the opening regardless of which button was clicked', async () => {
+  it('Enter advances the guided intro regardless of which button was clicked', async () => {
     const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     const user = userEvent.setup();
@@ -53,7 +53,7 @@ describe('after a button is clicked with a pointer', () => {
     house.until(({ openingStep }) => openingStep === 'refused');
   });
 
-  it('an auto-repeated Enter does not advance the opening', async () => {
+  it('an auto-repeated Enter does not advance the guided intro', async () => {
     const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });

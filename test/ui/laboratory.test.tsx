@@ -1,4 +1,3 @@
-/** The laboratory panel: labels for published figures, running experiments, and custom systems. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { EXPERIMENTS, customExperiment } from '../../src/engine/index.ts';
@@ -59,7 +58,6 @@ it('every published figure has a complete, unique label in every language', asyn
         printedText(words, row, row.value),
       ]);
       for (const parts of output) expect(parts.join(' ')).not.toMatch(/undefined|NaN|\[object/);
-      // Row labels must be unique within an experiment.
       expect(new Set(output.map(([what, quorums]) => `${what}${quorums}`)).size).toBe(
         output.length,
       );
@@ -101,7 +99,7 @@ it('runs the opened experiment to completion and shows its results next to the p
   expect(screen.getByRole('button', { name: says.again })).toBeVisible();
 });
 
-it('measures a custom system with the chosen N and W, and stops when the panel closes', async () => {
+it('measures a quorum system with the user’s chosen N and W', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   act(() => house.theatre.app.actions.openPanel('laboratory'));

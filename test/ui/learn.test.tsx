@@ -1,4 +1,3 @@
-/** Lesson progress marks, the recap of the beginner's path, and short lesson URLs. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
@@ -15,10 +14,10 @@ function forbidden(): never {
   throw new Error('storage is forbidden');
 }
 
-describe('the beginner’s path', () => {
+describe('the beginner’s sequence of lessons', () => {
   const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
 
-  it('marks a lesson finished at its last step, except in a talk, and resumes at the first unfinished', async () => {
+  it('resumes at the first unfinished lesson', async () => {
     const { app, now, settle, start } = await renderLessonApp();
     await start(first, lastStepOf(first));
     await start(second);

@@ -16,7 +16,7 @@ describe('a lesson figure', () => {
     return screen.getByRole('figure');
   };
 
-  it('appears only after the prediction is revealed and shows both reads before both writes', async () => {
+  it('appears only after the answer to the prediction question is revealed', async () => {
     const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
     expect(rows.map(({ textContent }) => textContent)).toEqual([
       'Asha reads ₹600',

@@ -1,4 +1,3 @@
-/** Lessons in the real app: walkthroughs, predictions ("bets"), exercises, links and authoring. */
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
@@ -77,8 +76,8 @@ describe('stepping through a lesson and choosing every answer option', () => {
   );
 });
 
-describe('a lesson prediction', () => {
-  it('pauses time, accepts a digit and Enter, then checks the result against 20 seeds', async () => {
+describe('a lesson’s prediction question', () => {
+  it('can be answered by keyboard, and is checked against 20 seeds', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -192,7 +191,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('on beating CAP shows which property each pair of replies loses', async () => {
+  it('in the “beat the theorem” lesson shows which property each pair of replies loses', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) =>
@@ -216,7 +215,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('on beating CAP replays the chosen replies in both executions and stores them in the link', async () => {
+  it('in the “beat the theorem” lesson replays the chosen replies in both executions', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -258,7 +257,7 @@ describe('a lesson link', () => {
     ],
     [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
   ])(
-    'is rejected, with an explanation, if a prediction does not have exactly one correct option',
+    'is rejected if a prediction question does not have exactly one correct option',
     async (text, why) => {
       await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
       expect(screen.getByRole('alert')).toHaveTextContent(why);
@@ -277,7 +276,7 @@ describe('a lesson link', () => {
     expect(house.state().lesson).toBeNull();
   });
 
-  it('whose caption contradicts its run shows a warning with the actual readings', async () => {
+  it('whose caption contradicts its run shows a warning with the measured values', async () => {
     const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
     await renderLessonApp({ fragment: fragmentOf({ lesson, step: 1 }) });
     expect(said()).toMatch(
@@ -366,7 +365,7 @@ it('the lesson editor adds and removes interventions', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('PageDown steps through a talk from the definitions, via every lesson step, to the summary card', async () => {
+it('PageDown steps through a whole classroom talk', async () => {
   const { house, now, settle } = await renderLessonApp();
   act(() => house.theatre.app.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min', {}, SOON));
@@ -391,7 +390,7 @@ it('PageDown steps through a talk from the definitions, via every lesson step, t
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('an interview question hides its answer until requested and links to an existing lesson step', async () => {
+it('an interview question hides its answer until requested', async () => {
   const { house, now, says } = await renderLessonApp();
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).filter((by) => by.length > 1))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);

@@ -1,4 +1,3 @@
-/** The map's indicators: unavailable replicas, the leader, client outcomes and the displayed data. */
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -121,7 +120,7 @@ describe('a replica that must refuse requests', () => {
   });
 
   test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
-    'is not marked while the user’s prediction is still open: %j',
+    'is not marked while the user has yet to answer a prediction question: %j',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -130,7 +129,7 @@ describe('a replica that must refuse requests', () => {
   );
 });
 
-test('a lesson marks unavailable replicas only after the user’s prediction is placed', async () => {
+test('a lesson marks unavailable replicas only after the user has answered its prediction question', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const place = { lesson, step } as unknown as State['lesson'];

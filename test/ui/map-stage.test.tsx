@@ -128,7 +128,7 @@ test('dragging across three links previews the partition and then cuts exactly t
   expect(where).toHaveLength(3);
 });
 
-test('a bubble previews the resulting groups during a drag and disappears on release', () => {
+test('a tooltip previews the sides of the partition during a drag', () => {
   show({
     bubble: ({ groups }) =>
       groups.length > 1

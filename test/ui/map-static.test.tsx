@@ -36,7 +36,7 @@ test.each([
   ['wide', { width: 704, height: 660 }, 14_000],
   ['phone', { width: 390, height: 420 }, 12_000],
 ])(
-  'the %s map renders completely without a window and fits its gzip budget',
+  'the %s map renders on the server within its gzipped size budget',
   async (kind, size, gzipped) => {
     expect(typeof window).toBe('undefined');
     const { gzipSync } = await import('node:zlib');

@@ -1,4 +1,3 @@
-/** Zooming and panning the map by wheel, pinch and keyboard focus, and resetting the view. */
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { useLayoutEffect, useState } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -180,7 +179,6 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   );
   const drawn = across(WEST);
   drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p));
-  // The "Whole map" button is hidden during a drag.
   expect(whole()).toBeNull();
   pointer('Up', drawn.at(-1) ?? { x: 0, y: 0 });
 
@@ -223,7 +221,6 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan', as
     6,
   );
 
-  // Moving both fingers together pans.
   const before = node('bkc');
   pointer('Move', { x: tip.x - 90, y: tip.y - 20 }, finger(1));
   pointer('Move', { x: other.x + 10, y: tip.y - 20 }, finger(2));
@@ -231,14 +228,12 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan', as
   expect(node('bkc').x).toBeCloseTo(before.x - 40, 3);
   expect(node('bkc').y).toBeCloseTo(before.y - 20, 3);
 
-  // The remaining finger neither cuts nor taps.
   pointer('Up', other, finger(2));
   line(tip, { x: 300, y: 300 }).forEach((p) => pointer('Move', p, finger(1)));
   pointer('Up', { x: 300, y: 300 }, finger(1));
   expect(onStrokeEnd).not.toHaveBeenCalled();
   expect(onCable).not.toHaveBeenCalled();
 
-  // A new single-finger drag cuts again.
   fireEvent.click(screen.getByRole('button', { name: 'Whole map' }));
   const again = across(WEST);
   again.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, finger(1)));

@@ -15,7 +15,7 @@ const press = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
 
-it('the More menu lists every panel one level deep, without header links, starting with “Break more”', async () => {
+it('the More menu lists every panel in one flat list', async () => {
   const house = await renderApp({ free: true });
   openMenu(house);
   const menu = screen.getByRole('dialog', { name: 'More' });
@@ -54,7 +54,7 @@ it('Back returns from a panel to the menu and focuses the row that opened it', a
   expect(screen.queryByRole('button', { name: 'Back' })).toBeNull();
 });
 
-it('the menu records the last used panel, also on top of settings saved by an older version', async () => {
+it('the menu remembers the last used panel', async () => {
   const saved = new Map([['cap-local', '{"language":"en","theme":"dark","openingSeen":true}']]);
   const house = await renderApp({ free: true, saved });
   expect(house.state()).toMatchObject({ theme: 'dark', used: '' });
@@ -68,7 +68,7 @@ it('the menu records the last used panel, also on top of settings saved by an ol
   expect(JSON.parse(saved.get('cap-local')!)).toMatchObject({ theme: 'dark', used: 'laboratory' });
 });
 
-it('the comparison toggles by button and by the S key, and the O key opens the editor', async () => {
+it('the S key toggles the side-by-side comparison, and the O key opens the editor', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('Side by side');

@@ -1,4 +1,3 @@
-/** For mergeable data (CRDTs), panels report convergence and lost writes instead of linearizability. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Change } from '../../src/engine/index.ts';
@@ -22,7 +21,7 @@ async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
   return screen.findByRole('dialog', {}, LATE);
 }
 
-test('for a shared list, panels describe list operations and report convergence, not linearizability', async () => {
+test('for a shared list, panels report convergence instead of linearizability', async () => {
   const house = await openFocusedOn('shared', 'list');
   const { actions } = house.theatre.app;
   const does = (client: string, name: string, item: string): void => {
@@ -81,7 +80,6 @@ test('the dashboard, “See why” and metrics all report seats oversold during 
     expect(await within(dialog).findByText('270 seats promised, there were 90.')).toBeVisible();
     expect(dialog).toHaveTextContent('merged, the stock stood at −180');
   }
-  // The oversold warning must not carry over to the likes counter.
   act(() => actions.openPanel(null));
   act(() => actions.lookAt({ service: 'likes', key: 'likes' }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));

@@ -1,4 +1,3 @@
-/** The Metrics panel must match the engine's measures, including formal availability and freshness. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -16,7 +15,6 @@ const SOON = { timeout: 60_000 };
 
 const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
 
-/** Plays `run` until time `at`, then pauses. */
 async function played(run: ReturnType<typeof runOf>, at: number): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
@@ -30,7 +28,6 @@ async function played(run: ReturnType<typeof runOf>, at: number): Promise<Render
   return house;
 }
 
-/** Asserts that the store's summary matches a fresh simulation of the same run and time. */
 const expectMatchesEngine = (house: RenderedApp): void => {
   house.settle();
   const { slice, run } = house.state();
@@ -227,7 +224,7 @@ describe('the Metrics panel', () => {
     );
   });
 
-  it('links to each client’s session guarantees, with evidence if violated and a note if untested', async () => {
+  it('shows each client’s session guarantees, with evidence for a violation', async () => {
     const others = ['nariman-point', 'worli', 'andheri', 'vashi'];
     const interventions = [
       ...others.map((host, i) => {
@@ -239,7 +236,6 @@ describe('the Metrics panel', () => {
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
     await played(runOf({ mode: 'ap', interventions }), ms(5500));
-    // The warning next to the phone links to the evidence.
     const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
     fireEvent.click(
       within(phone).getByRole('button', { name: 'A session guarantee was violated' }),
@@ -278,7 +274,7 @@ describe('the Metrics panel', () => {
     );
   });
 
-  it('shows counts while thousands of requests play, and exact counts once paused', async () => {
+  it('shows exact counts once a run with thousands of requests is paused', async () => {
     const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const settings = [{ path: 'crowd.size', value: 200 }];
@@ -314,7 +310,6 @@ describe('the Metrics panel', () => {
       'aria-valuetext',
       expect.stringMatching(/^2–3 s, .*, partition$/),
     );
-    // All charts share the selected time.
     for (const other of within(drawer).getAllByRole('slider')) {
       expect(other.getAttribute('aria-valuetext')).toMatch(/^2–3 s, /);
     }

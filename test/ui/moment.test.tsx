@@ -1,4 +1,3 @@
-/** "Show the moment" seeks to a violation's cause and back without changing the run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { loadMoment } from '../../src/ui/proof/use-moment.ts';

@@ -1,4 +1,3 @@
-/** Components must take all text and labels from the message catalogues. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
@@ -13,7 +12,6 @@ interface Node {
   readonly name?: { readonly name?: string };
 }
 
-/** Finds JSX text and user-facing attribute literals that contain letters. */
 function hardcodedText(code: string): string[] {
   const { program, errors } = parseSync('component.tsx', code, { lang: 'tsx' });
   expect(errors).toEqual([]);

@@ -1,4 +1,3 @@
-/** Dropping, holding and duplicating a single message, from the faults panel and from the map. */
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -24,7 +23,6 @@ const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === '
 const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefined =>
   theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.died && which(one));
 
-/** Starts Asha's payment and pauses while a message matching `which` is in flight. */
 async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
   const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
@@ -60,7 +58,6 @@ test('dropping a client’s request from the message list leaves its outcome unk
   clickAction(panel, 'Drop it');
   house.settle();
   expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
-  // A second click must not drop another message.
   clickAction(panel, 'Drop it');
   house.settle();
   expect(house.state().run.interventions).toHaveLength(2);
@@ -96,7 +93,6 @@ test('a duplicated payment request is applied only once', async () => {
   expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
 });
 
-/** Renders the app with its map and pauses while a matching message of Asha's payment is in flight. */
 async function onMap(
   which: FlightFilter,
   mode: 'cp' | 'ap',
@@ -151,7 +147,7 @@ test('clicking overlapping messages on the map asks which message is meant', asy
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
 });
 
-test('clicking a message offers drop, hold and duplicate; a mode without that message reports no effect', async () => {
+test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
   const theatre = await onMap(passedOn, 'cp');
   const { app, settle } = theatre;
   await press(flying(theatre, passedOn)!.id);

@@ -1,4 +1,3 @@
-/** The opening's captions at each step and in each language, generated from the actual run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
@@ -16,7 +15,10 @@ const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
-/** Plays the opening and returns each step's last caption. 'decided' is the caption once Ravi's payment succeeds. */
+/**
+ * Plays the guided intro and returns each step's last caption. 'decided' is the caption once Ravi's payment
+ * succeeds.
+ */
 function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
   const said = new Map<OpeningStepId | 'decided', string>();
   const { actions } = house.theatre.app;
@@ -31,7 +33,6 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
       note(state);
       return state.asked !== null;
     });
-    // At each prompt, the rendered caption must match the computed one.
     expect(caption()).toContain(said.get(house.state().openingStep ?? 'end'));
     if (house.state().asked === 'doors') return said;
     actions.proceed();
@@ -42,7 +43,7 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
   }
 }
 
-describe('the opening', () => {
+describe('the guided intro', () => {
   it('shows the expected English caption at each step', async () => {
     const house = await renderApp();
     const said = captions(house);
@@ -106,7 +107,7 @@ describe('the opening', () => {
     },
   );
 
-  it('shows the refusal on Asha’s phone and the linearization of the successful operations', async () => {
+  it('shows Asha’s refusal and a valid order for the successful operations', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.theatre.app.actions.proceed();
@@ -138,7 +139,7 @@ describe('the opening', () => {
   });
 });
 
-describe('predictions in the opening', () => {
+describe('prediction questions in the guided intro', () => {
   it('are offered during playback and then compared with the run’s outcome', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {

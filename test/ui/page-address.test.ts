@@ -1,4 +1,3 @@
-/** Which URL the page shares, and when it warns that the URL works only on this device. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { findPageAddress } from '../../src/ui/panels/share/page-address.ts';
 

@@ -1,4 +1,3 @@
-/** The main page, driven through roles, labels and shortcuts, including invalid input. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSimulation, microsOf } from '../../src/engine/index.ts';
@@ -23,7 +22,7 @@ const answered = (house: RenderedApp, count: number): void =>
   );
 
 describe('the page in free play', () => {
-  it('single-key shortcuts partition and pay, and the dashboard counts availability per side', async () => {
+  it('single-key shortcuts can partition the network and make payments', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     press('1');
@@ -48,7 +47,7 @@ describe('the page in free play', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('reports that nobody got an answer, not that traffic is off, when all requests were refused', async () => {
+  it('the dashboard reports that nobody got an answer when all requests were refused', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     const board = screen.getByRole('region', { name: 'Live metrics' });
@@ -91,7 +90,7 @@ describe('the page in free play', () => {
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('shows a long replay’s progress on the dashboard and in panels, and Cancel restores the run', async () => {
+  it('a long replay shows its progress and can be cancelled', async () => {
     // Makes the replay advance about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
@@ -120,7 +119,7 @@ describe('the page in free play', () => {
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
-  it('pays the amount selected on the phone', async () => {
+  it('pays the amount selected on the client’s card', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     fireEvent.change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), {
@@ -147,7 +146,7 @@ describe('the page in free play', () => {
     house.until(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
     house.settle();
     expect(asha).toHaveTextContent(/\d+ s ago/);
-    // Ravi has sent no request, so his phone still shows the old balance.
+    // Ravi has sent no request, so his card still shows the old balance.
     expect(ravi).toHaveTextContent(/₹600stale for \d+ s/);
   });
 
@@ -200,7 +199,6 @@ describe('the page in free play', () => {
     house.settle();
     house.theatre.app.actions.openFile('{"version":1,"name":"x"}');
     house.settle();
-    // The message gives both the field's label and its name in the file.
     const said = /This file cannot be opened\. Line 1: “Duration, in s” is missing\. \(duration\)/;
     expect(await screen.findByText(said, {}, SOON)).toBeVisible();
     house.theatre.app.actions.openFile('not json');
@@ -222,7 +220,7 @@ describe('the page in free play', () => {
     expect(link.value).not.toBe(without);
   });
 
-  it('“About this run” lists the interventions, explains the seed and can switch to another seed', async () => {
+  it('“About this run” shows the run’s interventions and seed', async () => {
     const house = await renderApp({ free: true });
     house.settle();
     press('1');
@@ -315,20 +313,17 @@ it.each([true, false])(
   },
 );
 
-describe('the opening’s end card', () => {
-  it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'defines C, A and P and focuses the playground button first: %s',
-    async (language) => {
-      const house = await renderApp({ language });
-      playThrough(house);
-      const card = within(await screen.findByRole('dialog', {}, SOON));
-      const texts = (role: string) => card.getAllByRole(role).map((one) => one.textContent);
-      expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
-      expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
-      expect(texts('button')[0]).toBe(house.words.doors.free);
-      expect(card.getAllByRole('button')[0]).toHaveFocus();
-    },
-  );
+describe('the guided intro’s closing screen', () => {
+  it.each(['en', 'hi-Latn', 'hi'] as const)('defines C, A and P: %s', async (language) => {
+    const house = await renderApp({ language });
+    playThrough(house);
+    const card = within(await screen.findByRole('dialog', {}, SOON));
+    const texts = (role: string) => card.getAllByRole(role).map((one) => one.textContent);
+    expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
+    expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
+    expect(texts('button')[0]).toBe(house.words.doors.free);
+    expect(card.getAllByRole('button')[0]).toHaveFocus();
+  });
 
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
@@ -347,7 +342,7 @@ describe('the opening’s end card', () => {
     await then(house);
   });
 
-  it('“Show it to a room” restarts the opening in presenter view', async () => {
+  it('“Show it to a room” restarts the guided intro in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
@@ -358,7 +353,7 @@ describe('the opening’s end card', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
   });
 
-  it('Learn replays the introduction, advancing one step per press of Enter', async () => {
+  it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
@@ -368,10 +363,9 @@ describe('the opening’s end card', () => {
     expect(house.state().reducedMotion).toBe(true);
     expect(screen.getByRole('button', { name: 'Next' })).toBeVisible();
     const { playhead, openingStep } = house.state();
-    // Time does not advance without a key press.
     house.settle();
     expect(house.state()).toMatchObject({ playhead, openingStep });
-    // Two rounds of lazy loading: the step narration code, then its messages.
+    // Wait for two rounds of lazy loading: the code that describes each event, then its messages.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
     for (let i = 0; i < 12; i++) {
@@ -381,16 +375,15 @@ describe('the opening’s end card', () => {
     }
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
-    // Each step's description also appears as the main caption.
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Step mode applies only to the opening; free play animates again.
+    // Step-by-step mode applies only to the guided intro; free play is animated again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
   });
 });
 
-it('the end card hides Pause and Undo and ignores the undo shortcut', async () => {
+it('the guided intro’s closing screen offers neither Pause nor Undo', async () => {
   const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
@@ -399,7 +392,7 @@ it('the end card hides Pause and Undo and ignores the undo shortcut', async () =
   expect(house.state().openingStep).toBe('end');
 });
 
-it('a cut that misses the opening’s target offers “Cut it for me”', async () => {
+it('in the guided intro, cutting the wrong link offers “Cut it for me”', async () => {
   const house = await renderApp();
   house.until(({ asked }) => asked === 'cut');
   act(() => house.theatre.app.actions.cut(['harbour']));
@@ -410,7 +403,7 @@ it('a cut that misses the opening’s target offers “Cut it for me”', async 
 });
 
 describe('the first screen', () => {
-  it('offers three languages and a Skip button that ends the opening', async () => {
+  it('offers three languages and a Skip button that ends the guided intro', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
       // Without CSS, all three pickers are present: header row, header menu and mobile map.

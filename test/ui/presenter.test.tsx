@@ -1,4 +1,3 @@
-/** Presenter view: one key or button advances from any state to the end of the opening. */
 import { fireEvent, screen } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../src/engine/internal.ts';
@@ -22,7 +21,7 @@ async function enter(house: RenderedApp): Promise<void> {
 
 const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
 
-/** Presses PageDown until the end card. Returns the captions without consecutive repeats. */
+/** Presses PageDown until the guided intro's closing screen. Returns the captions without consecutive repeats. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
   for (let presses = 0; house.state().openingStep !== 'end'; presses++) {
@@ -35,7 +34,6 @@ function walk(house: RenderedApp): readonly string[] {
       house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
     house.settle();
     if (said.at(-1) !== caption()) said.push(caption());
-    // The latency comparison is also shown in large type over the map.
     const large = document.querySelector('.room-price')?.textContent ?? null;
     expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);
   }
@@ -43,7 +41,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view driven by a remote', () => {
-  it('advances from free play through every demo step and then through the opening', async () => {
+  it('advances from free play through every demo step and then through the guided intro', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');
@@ -84,7 +82,7 @@ describe('presenter view driven by a remote', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('starts the opening from the beginning on a fresh page and from the end card', async () => {
+  it('starts the guided intro from its beginning, even from its closing screen', async () => {
     const house = await renderApp();
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -108,7 +106,6 @@ describe('presenter view driven by a remote', () => {
     press('ArrowRight', rule);
     house.settle();
     expect(caption()).toBe('It begins here.');
-    // A control focused by pointer does not capture the keys.
     fireEvent.pointerDown(rule);
     press('PageDown', rule);
     house.settle();
@@ -135,13 +132,13 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('presenter view continues from the end card through a system’s demos to the next system', async () => {
+it('presenter view continues from the guided intro through a case study’s demos to the next case study', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./, {}, SOON);
-  // The first extra press only announces the next system; the end card stays.
+  // The first extra press only announces the next case study; the intro's closing screen stays.
   expect(house.state().openingStep).toBe('end');
   press('PageDown');
   house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
@@ -163,7 +160,6 @@ it('presenter view continues from the end card through a system’s demos to the
         expect(caption()).not.toMatch(/^Next:/);
       }
     }
-    // Playback pauses when the result is shown.
     house.until(({ playing }) => !playing);
     house.settle();
     await screen.findByText(EXPECTED_SUMMARIES[id]!, {}, SOON);
@@ -207,14 +203,15 @@ it('presenter view advances with the Next button and exits on browser Back', asy
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
   };
-  // The test DOM does not navigate, so the first popstate settles a Back pending from an earlier test.
+  // The test DOM does not navigate, so an earlier test's Back may still be pending. The first popstate event
+  // completes that one.
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();
   expect(house.state().led).toBe(false);
 });
 
-it('for a view-only shared run, presenter view goes straight to the opening', async () => {
+it('for a view-only shared run, presenter view goes straight to the guided intro', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);
@@ -226,7 +223,7 @@ it('for a view-only shared run, presenter view goes straight to the opening', as
   expect(house.state()).toMatchObject({ openingStep: 'hello', lock: 'none' });
 });
 
-it('presenter view works during a comparison, and starting the opening closes the comparison', async () => {
+it('starting the guided intro from presenter view closes a comparison', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
   house.settle();

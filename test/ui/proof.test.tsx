@@ -1,4 +1,3 @@
-/** The proof diagram of a violation must match the engine's evidence and have no overlaps. */
 import { render, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
@@ -32,7 +31,6 @@ const SIZES = [
   { width: 900, letter: 40 },
 ];
 
-/** Asserts that, at every size, each element stays within its row and nothing overlaps. */
 function expectNoOverlap(picture: ProofDiagramModel): void {
   for (const { width, letter } of SIZES) {
     const layout = layOutProof(picture, width, letter);
@@ -93,7 +91,8 @@ describe('the proof diagram of a run', () => {
         const { picture, operations, must } = proofOf(EN, simulation, violation);
         expect(must).not.toBeNull();
         expect(picture.bars).toHaveLength(operations.length);
-        // The first operation is the read that the cause names, and the missed write is included.
+        // The proof's first operation must be the read that the violation's cause names, and the proof must
+        // include the missed write.
         const { reader, missed } = violation.cause;
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);

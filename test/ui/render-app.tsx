@@ -25,7 +25,7 @@ export interface RenderedApp {
   readonly settle: () => void;
 }
 
-/** Plays the opening to its end card, confirming every prompt. */
+/** Plays the guided intro to its closing screen, confirming every prompt. */
 export function playThrough(house: RenderedApp): void {
   house.until((state) => {
     if (state.asked !== null && state.asked !== 'doors') house.theatre.app.actions.proceed();
@@ -42,7 +42,6 @@ export async function renderApp(
     language?: Language;
     free?: boolean;
     map?: ReactNode;
-    /** Called after each React commit. */
     onCommit?: () => void;
     /** Called before the first render. */
     prepare?: (theatre: AppHarness) => void;

@@ -1,4 +1,3 @@
-/** Renders the app with a lesson player whose worker runs in-process. */
 import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
@@ -23,14 +22,12 @@ export async function renderLessonApp(
   const { app } = house.theatre;
   const player = playerOf(app);
   const now = () => player.store.getState();
-  /** Waits for pending lazy imports, engine messages and lesson-worker jobs. */
   const settle = async () => {
     await act(() => vi.dynamicImportSettled());
     house.settle();
     act(work);
     await act(() => vi.dynamicImportSettled());
   };
-  /** Skips to the end of the playing step by clicking the lesson's main button. */
   const skip = () => {
     if (now().phase !== 'playing') return;
     fireEvent.click(lessonMainButton());

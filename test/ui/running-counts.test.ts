@@ -1,4 +1,3 @@
-/** Incremental counts must equal a full recount of the history while reading only a small part of it. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, OperationRecord } from '../../src/engine/index.ts';
@@ -59,7 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // Only the first violation is tracked incrementally. The others use a copy, to keep its cache intact.
+        // Only the first violation's evidence is cached incrementally. Look up the others in a copy of the list,
+        // so that this cache stays intact.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

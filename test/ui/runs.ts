@@ -1,4 +1,3 @@
-/** Helpers for tests that check the text generated from real runs. */
 import type { Simulation } from '../../src/engine/index.ts';
 import { runProof } from '../../src/ui/proof/run-proof.ts';
 import type { RunProof } from '../../src/ui/proof/run-proof.ts';
@@ -23,7 +22,6 @@ export const EN: ProofCatalogues = { words: en, says: proofEn };
 export const HI_LATN: ProofCatalogues = { words: hiLatn, says: proofHiLatn };
 export const HI: ProofCatalogues = { words: hi, says: proofHi };
 
-/** The "See why" explanations of a run's violations, in order. */
 export function violationProofs(
   simulation: Simulation,
   { words, says }: ProofCatalogues = EN,

@@ -88,7 +88,6 @@ describe('the map geometry of a scenario', () => {
     const atlas = atlasOf(subset);
     expect(atlas.cables).toEqual(MUMBAI.cables.slice(1));
     expect(atlas.signs).toEqual(MUMBAI.signs);
-    // With no collisions, each value label keeps its hand-drawn position.
     const texts = subset.hosts.map(({ id }) => ({
       host: id,
       name: id,
@@ -171,7 +170,6 @@ describe('the map geometry of a scenario', () => {
       atlas,
     ).signs.slice(-1);
     expect(sign?.label).toContain('115\u00a0km');
-    // Scenarios with several cities use the country map.
     expect(isAroundMumbai(india)).toBe(false);
   });
 });

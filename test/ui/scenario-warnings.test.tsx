@@ -1,4 +1,3 @@
-/** A valid but implausible scenario file still runs, with a warning as a notice and at the field. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { citiesDraft } from '../../src/store/editor/draft.ts';

@@ -11,8 +11,8 @@ afterEach(cleanup);
 afterAll(() => vi.dynamicImportSettled());
 
 /*
- * `getByText` reads only an element's own text nodes, and has no setting for that. A glossary link is part of
- * its sentence, so its text counts as that of the element around it.
+ * Patches `getByText`, which reads only an element's own text nodes. A glossary link is part of its sentence, so
+ * its text should count as text of the element around it.
  */
 const texts = createRequire(import.meta.url)('@testing-library/dom/dist/get-node-text.js') as {
   getNodeText: (node: Element) => string;

@@ -1,4 +1,3 @@
-/** The Share panel: its options must reach the link and take effect for the recipient. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -47,7 +46,6 @@ it('a run too large for a link can be saved as a file and reopened unchanged', a
 
 const shareButton = () => screen.getByRole('button', { name: 'Share' });
 
-/** Decodes the link currently shown in the Share panel. */
 function currentLink(): LinkContent {
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
   const decoded = decodeLink(field.value);
@@ -55,7 +53,6 @@ function currentLink(): LinkContent {
   return decoded.value;
 }
 
-/** Opens free play and plays 5 s. */
 async function playing(): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
   house.theatre.app.actions.setSpeed(1);
@@ -63,7 +60,7 @@ async function playing(): Promise<RenderedApp> {
   return house;
 }
 
-it('the Share panel pauses time while open and encodes every option in the link', async () => {
+it('the Share panel encodes every option in the link', async () => {
   const house = await playing();
   fireEvent.click(shareButton());
   const { playhead } = house.state();
@@ -77,7 +74,6 @@ it('the Share panel pauses time while open and encodes every option in the link'
   });
   fireEvent.click(screen.getByRole('radio', { name: 'only play and compare' }));
   fireEvent.click(screen.getByRole('radio', { name: /^3\ss earlier$/ }));
-  // Choosing an earlier start also enables autoplay.
   expect(screen.getByRole('checkbox', { name: 'Plays at once' })).toBeChecked();
   fireEvent.click(screen.getByRole('checkbox', { name: 'In my language' }));
   expect(currentLink()).toMatchObject({
@@ -108,7 +104,6 @@ it('a locked link shows its title and blocks interventions until “Make my own 
   fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
   expect(await screen.findByText(/Press “Make my own copy” to change it/, {}, SOON)).toBeVisible();
   expect(house.state().run.interventions).toEqual([]);
-  // The caption suggests no blocked action, and the banner offers the allowed comparison.
   expect(document.querySelector('.caption')).toHaveTextContent(
     /^Every replica can reach every other\.$/,
   );
@@ -172,7 +167,6 @@ it('includes other branches in the link by default only while one is being compa
   expect(tick()).toBeChecked();
   expect(currentLink().branches).toHaveLength(1);
 
-  // Closing the panel ends the branch comparison.
   act(() => actions.openPanel(null));
   expect(house.state().timelineResults?.beside).toBeNull();
 });
@@ -196,7 +190,6 @@ function stubBrowserApis(
 
 const linkField = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
 
-/** The selected text of the focused input. */
 function selected(): string {
   const { value, selectionStart, selectionEnd } = document.activeElement as HTMLInputElement;
   return value.slice(selectionStart ?? 0, selectionEnd ?? 0);

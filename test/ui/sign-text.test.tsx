@@ -1,4 +1,3 @@
-/** How lists and text are abbreviated on the map's value labels, and how digits animate. */
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { DisplayValue } from '../../src/engine/index.ts';
@@ -35,7 +34,7 @@ test('a value label truncates at word boundaries and indicates omitted content',
   );
 });
 
-test('when a number before a unit gains a digit, only that digit animates', () => {
+test('when a displayed value with a unit gains a digit, only that digit animates', () => {
   const model = (value: string) => ({
     signs: Object.keys(MUMBAI.hosts).map((host) => ({
       host,

@@ -1,4 +1,3 @@
-/** The page reports the requests of a scenario file that were never sent. */
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -16,7 +15,7 @@ async function played(timeline: Intervention[]) {
   return house;
 }
 
-test('reports once the requests that were skipped because their client was busy', async () => {
+test('shows one notice for requests that were skipped because their client was busy', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east'), reads(1001.5, 'east')]);
   const said = /^2 requests were skipped\. The first: east, at 1\.001.s\. A client waits/i;
   expect(await screen.findByText(said, {}, { timeout: 60_000 })).toBeVisible();

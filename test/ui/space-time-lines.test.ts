@@ -1,4 +1,3 @@
-/** The order of the lifelines in the space-time diagram, and the partition bands between them. */
 import { describe, expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';

@@ -1,4 +1,3 @@
-/** Every kind of message, taken from real runs, must have a description in every language. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/engine/index.ts';
@@ -13,7 +12,6 @@ import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { diagramMessageDetails } from '../../src/worker/space-time/message-details.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
-/** All client and replica message kinds. */
 const KINDS: Readonly<Record<(RaftMessage | DynamoMessage)['kind'] | 'request' | 'reply', true>> = {
   request: true,
   reply: true,

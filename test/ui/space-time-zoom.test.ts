@@ -4,7 +4,10 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/** A one-second diagram ending at `until`, with a selected operation invoked at `chosen`. */
+/**
+ * The state of a one-second space-time diagram ending at `until`, whose selected operation was invoked at time
+ * `chosen`.
+ */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];

@@ -1,4 +1,3 @@
-/** The space-time diagram in the real app, with the real diagram builder running in-process. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
@@ -27,7 +26,6 @@ interface Opened {
   readonly panel: HTMLElement;
 }
 
-/** Lets Asha pay, pauses, and opens the diagram from the More menu. */
 async function opened(): Promise<Opened> {
   const house = await renderApp({ free: true });
   house.settle();
@@ -89,7 +87,6 @@ describe('the space-time diagram', () => {
     expect((house.state().playhead / 1e6).toFixed(3)).toBe(at);
     expect(house.state().run).toEqual(run);
     expect(house.state().branches).toEqual(branches);
-    // Later events that were already played stay in the diagram.
     expect(steps).toHaveAttribute('max', expect.stringMatching(/^\d{2,}$/));
     expect(panel.querySelector('.st-later')).not.toBeNull();
   });
@@ -106,7 +103,6 @@ describe('the space-time diagram', () => {
       expect(panel.querySelector('.st-operation')).not.toBeNull();
       expect(panel).toHaveTextContent('Nothing was done since');
     }
-    // New activity is followed again.
     fireEvent.keyDown(document.body, { key: 'q' });
     house.until(({ slice }) => slice.operations.at(-1)?.outcome !== null);
     house.settle();
@@ -139,7 +135,6 @@ describe('the space-time diagram', () => {
   it('shows a tooltip for a hovered operation and selects it on click', async () => {
     const { panel } = await opened();
     const place = panel.querySelector('.st-place')!;
-    // Targets a point on the bar of Asha's operation.
     const bar = panel.querySelector('.st-operation > rect')!;
     const [x, y, high] = ['x', 'y', 'height'].map((name) => Number(bar.getAttribute(name)));
     const at = { clientX: x! + 2, clientY: y! + high! / 2, pointerType: 'mouse', pointerId: 1 };
@@ -212,7 +207,6 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();
     fireEvent.click(within(panel).getByRole('button', { name: 'Back' }));
     expect(await screen.findByRole('dialog', { name: 'See why' }, SOON)).toBeVisible();
-    // Focus returns to the button that opened the diagram.
     expect(screen.getByRole('button', { name: /^Space-time diagram/ })).toHaveFocus();
   });
 

@@ -1,4 +1,3 @@
-/** Switching the mode mid-run in the real app. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -27,7 +26,6 @@ async function switchTo(house: RenderedApp, rule: string): Promise<void> {
   house.settle();
 }
 
-/** The label of the selected mode. */
 const selectedMode = (): string | undefined =>
   within(screen.getByRole('group', { name: /^Mode/ }))
     .getAllByRole<HTMLInputElement>('radio')
@@ -86,7 +84,7 @@ it('a mid-run switch does not carry over to the compared runs', async () => {
   const modeSelects = screen.getAllByRole<HTMLSelectElement>('combobox', {
     name: /^Mode of system/,
   });
-  // The main system has a second mode selector for narrow screens.
+  // There are four selectors for three runs, because the main run has a second one for narrow screens.
   expect(modeSelects.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp', 'tunable']);
 });
 

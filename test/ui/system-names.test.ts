@@ -1,4 +1,3 @@
-/** A system's text names its places, its people and its value. */
 import { expect, it } from 'vitest';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
@@ -12,7 +11,7 @@ import {
 } from '../../src/i18n/names.ts';
 import { withNames } from '../../src/ui/base/system-names.ts';
 
-it('renames places, their cables and numbered people, and leaves the others', async () => {
+it('a case study’s text can rename its places, links and clients', async () => {
   const text = {
     'place.mumbai-central': 'Pune',
     'person.kabir': 'Zoya',
@@ -27,11 +26,17 @@ it('renames places, their cables and numbered people, and leaves the others', as
   expect(personName(words, 'andheri-2')).toBe('andheri-2');
 });
 
-it.each(['en', 'hi-Latn', 'hi'] as const)('calls a board’s value runs in %s', async (language) => {
-  const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
-  const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);
-  expect([1, 1200].map((amount) => words.map.answer({ amount }))).toEqual(['1 run', '1,200 runs']);
-  expect(words.buttons.payAmount({ amount: 6 })).toBe('Score 6');
-  expect(words.outcome.left({ left: 6 })).toContain('6 runs');
-  expect(words.phone.check).toBe('Refresh');
-});
+it.each(['en', 'hi-Latn', 'hi'] as const)(
+  'a case study’s text can give a display board’s value a unit, such as cricket “runs”, in %s',
+  async (language) => {
+    const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
+    const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);
+    expect([1, 1200].map((amount) => words.map.answer({ amount }))).toEqual([
+      '1 run',
+      '1,200 runs',
+    ]);
+    expect(words.buttons.payAmount({ amount: 6 })).toBe('Score 6');
+    expect(words.outcome.left({ left: 6 })).toContain('6 runs');
+    expect(words.phone.check).toBe('Refresh');
+  },
+);

@@ -1,4 +1,3 @@
-/** Timeline logic: the non-linear ("folded") time scale, and matching payments across branches. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtIn } from '../../src/engine/index.ts';
@@ -16,7 +15,7 @@ import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 
 const SPAN = 300_000_000;
 
-test('the folded scale separates interventions within 0.5 s on a five-minute timeline', () => {
+test('collapsing idle time keeps interventions under 0.5 s apart distinct on a five-minute timeline', () => {
   const acts = [18_000_000, 18_200_000, 18_450_000, 56_000_000];
   const places = acts.map(foldedScale(SPAN, acts).x);
   for (const [i, place] of places.slice(1).entries()) {
@@ -27,7 +26,7 @@ test('the folded scale separates interventions within 0.5 s on a five-minute tim
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
 
-test('the folded scale is monotonic and invertible, and its columns count every event', () => {
+test('the timeline scale that collapses idle time is monotonic and invertible', () => {
   const moments = fc.array(fc.integer({ min: 1, max: SPAN }), { maxLength: 30 });
   fc.assert(
     fc.property(moments, moments, (acts, happened) => {
@@ -47,7 +46,7 @@ test('the folded scale is monotonic and invertible, and its columns count every 
   );
 });
 
-test('branches with the same generated name are told apart by their branch time', () => {
+test('branches with the same generated name are distinguished by their branch time', () => {
   const scenario = builtIn('mumbai')!;
   const context = {
     says,
@@ -107,10 +106,8 @@ test('pairs equal payments made at different times in two branches', () => {
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
   // Pairs with the nearest candidate; the other payment stays unmatched.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
-  // A different amount or client is not paired.
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);
-  // Paired payments with the same outcome are not a difference.
   expect(paired([there(4, 'declined'), here(5)])).toEqual([]);
 });
 

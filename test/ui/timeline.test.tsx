@@ -1,4 +1,3 @@
-/** The timeline: scrubbing, stepping, and creating, naming, reopening and comparing branches. */
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
@@ -49,7 +48,7 @@ test('arrow, Home and End keys move the playhead without changing the run', asyn
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'the timeline panel steps to an event, then compares, renames and reopens a branch: %s',
+  'the timeline panel can compare, rename and reopen a branch: %s',
   async (language) => {
     const house = await partitionedRun(language);
     const says = await loadTime(language);
@@ -65,7 +64,6 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     expect(within(panel).getByRole('status').textContent).toContain(
       exactMoment(house.state().playhead),
     );
-    // Intervening in the past starts a new branch.
     house.theatre.app.actions.repairAll();
     house.settle();
     house.theatre.app.actions.play(true);
@@ -111,7 +109,6 @@ test('an intervention in the past shows a notice about the new branch', async ()
   });
   expect(house.state().notice?.parameters['story']).toBe(said);
   actions.dismissNotice();
-  // An intervention at the latest played time does not branch.
   actions.cut(['harbour']);
   house.settle();
   expect(screen.queryByText(/A new branch begins/)).toBeNull();

@@ -1,4 +1,3 @@
-/** On a wide map, a toast is positioned so that it covers no labels. */
 import { expect, test } from 'vitest';
 import { toastOffset } from '../../src/ui/page/toast/position-toast.ts';
 

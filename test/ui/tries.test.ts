@@ -1,4 +1,3 @@
-/** Every try of every built-in system, played by the application without a page. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import {
@@ -14,7 +13,10 @@ import { filled } from '../../src/ui/base/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 
-/** What a try must end with, by system and id. One that is not here only needs an ending. */
+/**
+ * The expected closing text of each scripted demo, keyed by "<case study> <demo id>". Unlisted demos only need
+ * some closing text.
+ */
 const ENDINGS: Readonly<Record<string, RegExp>> = {
   'trains wait': /^The minority side was unavailable: [1-9]\d* reads refused/,
   'trains guess': /^The minority side stayed available: .* [1-9]\d* of them stale\.$/,
@@ -71,7 +73,7 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   return { captions: [...captions], ...theatre.state() };
 }
 
-it('performs each action at its time, however quickly one skips ahead', () => {
+it('a demo performs each action at its scheduled time, even when the user skips ahead', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
   const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
   const { run } = play(system, one, true);
@@ -88,26 +90,29 @@ it('shows, of a crowd’s wallets, one that two cities overdraw together', () =>
 });
 
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
-  it.each(system.tries ?? [])('$id reaches each caption, and stops at an ending', async (one) => {
-    const { captions, run, playhead, playing, parked } = play(system, one);
-    expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
-    expect({ playing, parked }).toEqual({ playing: false, parked: [] });
+  it.each(system.tries ?? [])(
+    'the demo $id shows each of its captions and then a closing text',
+    async (one) => {
+      const { captions, run, playhead, playing, parked } = play(system, one);
+      expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
+      expect({ playing, parked }).toEqual({ playing: false, parked: [] });
 
-    const simulation = createSimulation(run);
-    simulation.runUntil(playhead);
-    const text = await loadText(system.scenario.name, 'en');
-    const names = readingsForEndings(system, one, text);
-    const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));
-    const values = valuesOf(readings, simulation);
-    const ending = endingOf(system, one, values)
-      .map((key) => filled(text[key]!, system.readings, values))
-      .join(' ');
-    expect(ending).toMatch(ENDINGS[`${system.scenario.name} ${one.id}`] ?? /\S/);
-    // A reading without a value.
-    expect(ending).not.toContain('—');
-  });
+      const simulation = createSimulation(run);
+      simulation.runUntil(playhead);
+      const text = await loadText(system.scenario.name, 'en');
+      const names = readingsForEndings(system, one, text);
+      const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));
+      const values = valuesOf(readings, simulation);
+      const ending = endingOf(system, one, values)
+        .map((key) => filled(text[key]!, system.readings, values))
+        .join(' ');
+      expect(ending).toMatch(ENDINGS[`${system.scenario.name} ${one.id}`] ?? /\S/);
+      // A dash would mean that a metric quoted in the text has no value.
+      expect(ending).not.toContain('—');
+    },
+  );
 
-  it('has a try for each ending that is expected of it', () => {
+  it('has a demo for every entry in the table of expected closing texts', () => {
     const { name } = system.scenario;
     const expected = Object.keys(ENDINGS).filter((key) => key.startsWith(`${name} `));
     expect((system.tries ?? []).map(({ id }) => `${name} ${id}`)).toEqual(

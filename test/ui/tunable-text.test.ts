@@ -1,4 +1,3 @@
-/** The quorum panel's text, including sloppy quorums, regions and unnamed sides. */
 import { describe, expect, it } from 'vitest';
 import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';
@@ -113,7 +112,7 @@ describe('the text on availability during a partition', () => {
     );
   });
 
-  it('abbreviates a long unnamed side to “everybody else”', async () => {
+  it('calls an unnamed side with many sites “everybody else”', async () => {
     const worli = [{ id: 'worli', fibres: ['coast-road', 'mahim-causeway'], groups: [] }];
     expect((await panelText({ ...five, cuts: worli }, {})).cuts[0]).toBe(
       'If Worli is cut off: Worli (1 of 5) can neither write nor read; everybody else (4 of 5) can do both.',
@@ -123,7 +122,7 @@ describe('the text on availability during a partition', () => {
     );
   });
 
-  it('reports when a cut causes no partition and when replicas can diverge', async () => {
+  it('reports when a cut causes no partition', async () => {
     const oneCable = [{ id: 'harbour', fibres: ['harbour'], groups: [] }];
     expect((await panelText({ ...five, cuts: oneCable }, {})).cuts[0]).toBe(
       'If harbour is cut off: messages are rerouted, so there is no partition.',

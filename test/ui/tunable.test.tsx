@@ -1,4 +1,3 @@
-/** The quorum settings panel of the Tunable mode. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -89,7 +88,6 @@ describe('the quorum settings panel', () => {
     );
     expect(dialog).toHaveTextContent('the replicas can diverge');
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
-    // A number greater than N is ignored.
     fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '9' } });
     expect(settingsOf(house)['services.main.write']).toBe(1);
     // The scenario updates only when the replay finishes.
@@ -147,14 +145,13 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('marks settings that come from the upstream defaults when “As shipped” is on', async () => {
+  it('marks the settings that come from the real systems’ defaults when “As shipped” is on', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
     act(() => house.theatre.app.actions.tune([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
-    // A user's setting overrides both sets of defaults.
     fireEvent.click(within(dialog).getByRole('radio', { name: /^Every 2/ }));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
@@ -188,7 +185,7 @@ describe('the quorum settings panel', () => {
     expect(more).toBeDisabled();
   });
 
-  it('sets sloppy quorum, repair, hinted handoff, timestamps and timeouts, and resets them all', async () => {
+  it('can change each advanced setting and reset them all', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     expect(screen.getByRole('button', { name: 'Reset to the mode’s defaults' })).toBeDisabled();
@@ -290,7 +287,6 @@ describe('a run with custom quorums', () => {
     expect(link).toHaveAttribute('href', `#${HALF_DONE_WRITE}`);
     fireEvent.click(link);
     house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
-    // The example starts before the payment, with an explanatory caption.
     expect(house.state().panel).toBeNull();
     expect(house.state().slice.operations).toEqual([]);
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();

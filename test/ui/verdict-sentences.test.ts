@@ -1,4 +1,3 @@
-/** The exact text that explains violations and their causes, generated from real runs. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/index.ts';
 import type { LossReason, Run, Value } from '../../src/engine/index.ts';
@@ -20,7 +19,7 @@ import {
 } from './runs.ts';
 import type { ProofCatalogues } from './runs.ts';
 
-/** The opening under AP: South Mumbai is partitioned, and both clients pay from ₹500. */
+/** The guided intro's run under AP: South Mumbai is partitioned, and both clients pay from ₹500. */
 const openingRun: Run = runOf({
   mode: 'ap',
   interventions: [
@@ -33,7 +32,7 @@ const openingRun: Run = runOf({
 });
 const opening = simulated(openingRun, ms(3000));
 
-describe('the explanation of the opening’s violation', () => {
+describe('the explanation of the guided intro’s violation', () => {
   test('states the double spend and its cause without citing a message that was never sent', () => {
     const [said, ...more] = violationProofs(opening);
     expect(more).toEqual([]);
@@ -89,7 +88,6 @@ test('a violation’s cause names the same replicas regardless of the service’
 const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
 const settings = (path: string, value: string | number): Run['settings'] => [{ path, value }];
 
-/** The headline and cause of the run's single violation. */
 function only(run: Partial<Run>, until: number): [string, string] {
   const said = violationProofs(simulated(runOf({ mode: 'ap', ...run }), ms(until)));
   expect(said.length).toBe(1);
@@ -247,7 +245,7 @@ test('causes name the links, replicas and clients for background traffic too', (
   }
 });
 
-/** Cases that no built-in run produces. Histories are scripted; the checker and measures are real. */
+/** Violations that no built-in run produces. The test scripts the histories, but uses the real checker and metrics. */
 describe('the explanation of a scripted violation', () => {
   const said = (stage: MeasureHarness): [string, string] => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);

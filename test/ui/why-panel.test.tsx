@@ -46,7 +46,6 @@ describe('the “See why” panel', () => {
       expect(entry).toHaveAttribute('aria-current', 'true');
       expect(entry).toHaveTextContent(lead());
       expect(dialog).not.toHaveTextContent('split brain');
-      // Each operation in the table has a bar in the diagram.
       expect(dialog.querySelectorAll('.proof-bar')).toHaveLength(rows());
     }
     expect(new Set(entries.map((entry) => entry.textContent)).size).toBe(entries.length);

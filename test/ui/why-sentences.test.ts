@@ -1,4 +1,3 @@
-/** The text that explains failed and pending operations, generated from real runs. */
 import { expect, test } from 'vitest';
 import type {
   Intervention,
@@ -115,7 +114,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
   });
 });
 
-test('the opening’s caption distinguishes a refused first payment from an unanswered one', () => {
+test('the guided intro’s caption distinguishes a refused first payment from an unanswered one', () => {
   const said = (changes: Partial<Run>, until: number): string => {
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
@@ -148,7 +147,7 @@ test('the opening’s caption distinguishes a refused first payment from an unan
   );
 });
 
-test('the free-play caption reports crashes, pauses, blocks and storms, and whether a majority remains', () => {
+test('the free-play caption reports each kind of fault and whether a majority remains', () => {
   const said = (mode: Mode, acts: readonly Intervention[], until = ms(2600)): string => {
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);

@@ -1,4 +1,3 @@
-/** How a phone's summary tracks the age of its last reply. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -10,7 +9,7 @@ import { takeSlice } from '../../src/worker/run/slice.ts';
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
 
-/** Kabir's phone after reads at 15, 27 and 38 s. His side is partitioned from 20 s on. */
+/** The state of the client Kabir after reads at 15, 27 and 38 s. His side is partitioned from 20 s on. */
 function phonesUnder(strategy: string) {
   const run: Run = {
     scenario: {
@@ -29,13 +28,13 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('under bounded staleness, a phone keeps its value’s as-of time until the next successful read', () => {
+test('under bounded staleness, a failed read does not change the time as of which a client’s value was current', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);
   expect(dark).toMatchObject({ asOf: during!.asOf, last: { outcome: 'failed', why: 'too-old' } });
 });
 
-test('without bounded staleness, a phone has no as-of time', () => {
+test('without bounded staleness, a client’s value has no as-of time', () => {
   for (const phone of phonesUnder('guess')) expect(phone).not.toHaveProperty('asOf');
 });

@@ -25,10 +25,9 @@ export interface AppHarness {
   /** Runs frames until `done` and returns the elapsed wall time. Throws after `screenMs`. */
   readonly until: (done: (state: State) => boolean, screenMs?: number) => number;
   readonly saved: Map<string, string>;
-  /** Per-tab storage. */
   readonly tab: Map<string, string>;
   readonly address: { fragment: string };
-  /** Makes workers stop responding until another is opened. `breakLine` crashes the newest worker. */
+  /** Makes all workers stop responding until a new one is opened. (`breakLine`, below, crashes the newest worker.) */
   readonly silence: () => void;
   readonly breakLine: () => void;
   readonly workersOpened: () => number;
@@ -57,7 +56,6 @@ export interface AppHarnessOptions {
   readonly mailsPerFrame?: number;
   /** Replaces the engine, for example with one that throws. */
   readonly createSimulation?: typeof createSimulation;
-  /** Called with every message posted to a worker. */
   readonly onPost?: (message: ToWorker) => void;
   /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
   readonly loadFullEngine?: () => Promise<typeof createSimulation>;

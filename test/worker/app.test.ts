@@ -1,4 +1,3 @@
-/** The app in free play: interventions, modes, speed, links, reloads and worker failures. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation, LIMITS } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
@@ -23,7 +22,7 @@ function prefixHashOf(harness: AppHarness): number {
   return simulation.prefixHash();
 }
 
-/** Repeats the opening's interventions in free play: a partition, a refused and a successful payment. */
+/** Repeats the guided intro's interventions in free play: a partition, a refused and a successful payment. */
 function crisis(harness: AppHarness): void {
   const { actions } = harness.app;
   actions.cut(ISLAND);
@@ -38,7 +37,7 @@ function crisis(harness: AppHarness): void {
 }
 
 describe('interventions in free play', () => {
-  test('changing the mode replays the same interventions to the same time, and changing back restores it', () => {
+  test('changing the mode replays the same interventions up to the same time', () => {
     const harness = freePlay();
     crisis(harness);
     const before = harness.state();
@@ -151,7 +150,7 @@ describe('interventions in free play', () => {
 });
 
 describe('playback speed', () => {
-  test('Auto slows to about 40 ms per second while a user’s request is in flight, and reports why', () => {
+  test('automatic speed slows to about 40 ms per second while a user’s request is in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.speed.because === 'hand', 1000);
@@ -199,7 +198,7 @@ describe('playback speed', () => {
 });
 
 describe('links and reloads', () => {
-  test('a shared link opens paused at the same time and skips the opening', () => {
+  test('a shared link opens paused at the same time and skips the guided intro', () => {
     const sender = freePlay();
     crisis(sender);
     const fragment = sender.app.actions.link({}).fragment;
@@ -312,7 +311,7 @@ describe('links and reloads', () => {
     harness.until((state) => state.run.seed === 9);
   });
 
-  test('a reload restores the run, time and language, and skips the opening', () => {
+  test('a reload restores the run, time and language', () => {
     const before = freePlay();
     crisis(before);
     before.app.actions.setLanguage('hi');
@@ -362,7 +361,6 @@ describe('the engine worker', () => {
 test('a run at its time limit refuses interventions and offers to start again', () => {
   const harness = freePlay();
   const { actions } = harness.app;
-  // Builds a link to the maximum playable time.
   const link = actions.link({}).fragment;
   const opened = decodeLink(link);
   if (!opened.ok) throw new Error('a bad link');

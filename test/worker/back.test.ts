@@ -4,11 +4,11 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { Panel } from '../../src/store/state/panels.ts';
+import type { PanelId } from '../../src/store/state/panels.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
 import type { ShellContext } from '../../src/ui/base/context.ts';
 
-/** Fake page state. `shown` stands for the run and time, which are saved in the URL except during the opening. */
+/** Fake page state. `shown` stands for the run and time, which are saved in the URL except during the guided intro. */
 const page = { shown: '', panel: null as string | null };
 let listeners: ((now: typeof page, before: typeof page) => void)[] = [];
 
@@ -22,7 +22,7 @@ const OPENING = 'opening';
 vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
 vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
-    // Called by autosave when another system is chosen.
+    // Called by autosave when the user opens another case study.
     turn: () => address.turn?.(),
     store: {
       getState: () => ({ ...page, openingStep: null }),
@@ -82,7 +82,6 @@ function flushNavigation(): void {
 
 let forget: (() => void)[] = [];
 
-/** Simulates a page load or reload, with fresh modules. */
 async function load() {
   for (const one of forget) one();
   [forget, listeners] = [[], []];
@@ -95,7 +94,7 @@ async function load() {
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
   /** The stack of panels that led to the open panel. */
-  let before: readonly Panel[] = [];
+  let before: readonly PanelId[] = [];
   const wrapper = ({ children }: { readonly children: ReactNode }) =>
     createElement(
       Shell,
@@ -103,14 +102,13 @@ async function load() {
       createElement(PanelStackContext, { value: { before, left: null } }, children),
     );
   return {
-    /** Simulates choosing another system. */
     turn: () => (app as unknown as { readonly turn: () => void }).turn(),
     play: (moment: string) => {
       page.shown = moment;
       app.save();
     },
     /** Opens a panel and returns a function that closes it as the user would. */
-    open: (panel: Panel = 'more', led: readonly Panel[] = []) => {
+    open: (panel: PanelId = 'more', led: readonly PanelId[] = []) => {
       change({ panel });
       before = led;
       const { unmount } = renderHook(useBack, { wrapper });
@@ -160,7 +158,7 @@ test('Back closes nested panels one at a time, and Forward reopens them', async 
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('Back returns from a system to the gallery and the previous run, and Forward returns to the system', async () => {
+test('Back returns from a case study to the gallery and the previous run', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');
@@ -229,7 +227,7 @@ test('Back after a reload with a panel open does not rewind the run', async () =
   expect(location.hash).toBe('#2');
 });
 
-test('closing a panel does not interrupt the opening that it started', async () => {
+test('closing a panel does not interrupt a guided intro started from it', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();
@@ -265,7 +263,7 @@ test('a panel opened while the previous panel’s Back is still pending stays op
   expect([page.panel, at]).toEqual([null, 0]);
 });
 
-test('closing a lower view keeps the upper one open, and Back closes only the topmost', async () => {
+test('with presenter view and a comparison both open, Back closes only the one opened last', async () => {
   const { play } = await load();
   const { enterOverlay, leaveOverlay } = await import('../../src/ui/base/back.ts');
   const close = { beside: vi.fn<() => void>(), room: vi.fn<() => void>() };

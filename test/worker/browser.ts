@@ -14,7 +14,6 @@ export interface FakeWorkerHandle {
 }
 
 export interface Browser {
-  /** All workers created, oldest first. */
   readonly born: readonly FakeWorkerHandle[];
   /** Waits until every released lock has been granted to its next waiter. */
   readonly settle: () => Promise<void>;

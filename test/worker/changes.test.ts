@@ -1,4 +1,3 @@
-/** Undo and redo of whole-run changes (mode, settings, seed, restart), and cancelling a replay. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/share/link.ts';
@@ -12,7 +11,6 @@ vi.setConfig({ testTimeout: 120_000 });
 const settled = ({ rewinding, replaying, slice, playhead }: State): boolean =>
   !rewinding && replaying === null && slice.time === playhead;
 
-/** Free play, paused, with South Mumbai partitioned. */
 function cutOff(options: AppHarnessOptions = {}): AppHarness {
   const harness = openAppHarness(options);
   const { actions } = harness.app;
@@ -53,7 +51,7 @@ describe('undo and redo', () => {
       harness.until((state) => state.run !== before && settled(state));
       states.push(undoableState(harness.state()));
     }
-    // Ignores the playhead, because each intervention advances it by one tick.
+    // Compare states without the playhead, because each intervention advances it by 1 µs.
     const moment = (state: unknown): unknown => (state as unknown[]).slice(0, 4);
     for (const back of [1, 2]) {
       for (const [i, [kind]] of [...steps.entries()].toReversed()) {
@@ -134,7 +132,6 @@ describe('a slow replay', () => {
     expect(after).toMatchObject({ mode: 'cp', playhead: before.playhead, canRedo: true });
     expect(after.slice.traceHash).toBe(before.slice.traceHash);
     expect(after.notice).toMatchObject({ key: 'stopped', action: 'redo' });
-    // The restored run still plays and accepts interventions.
     actions.heal(ISLAND);
     harness.until((state) => state.slice.groups.length === 1);
     const again = createSimulation(harness.state().run);
@@ -142,7 +139,7 @@ describe('a slow replay', () => {
     expect(again.traceHash()).toBe(harness.state().slice.traceHash);
   });
 
-  test('falls back to a fresh run if cancelled after a reload, and redo restores the saved run', () => {
+  test('that is cancelled after a reload falls back to a fresh run', () => {
     const sender = cutOff();
     sender.app.actions.setSpeed(100);
     sender.app.actions.play(true);

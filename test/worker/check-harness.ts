@@ -5,12 +5,9 @@ import { serveJudge } from '../../src/worker/check/serve.ts';
 
 export interface CheckHarness {
   readonly open: OpenJudge;
-  /** Number of workers closed so far. */
   readonly closed: () => number;
   readonly opened: () => number;
-  /** Kills the most recently opened worker. */
   readonly kill: () => void;
-  /** All messages delivered from any worker. */
   readonly heard: readonly FromJudge[];
 }
 

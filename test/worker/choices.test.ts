@@ -1,4 +1,3 @@
-/** Which of a system's choices and slider steps a run has, and what choosing another changes. */
 import { expect, it } from 'vitest';
 import { ENGINE_REVISION, resolveScenario, writtenScenario } from '../../src/engine/index.ts';
 import type { Mode, Run, Setting } from '../../src/engine/index.ts';
@@ -73,12 +72,15 @@ it.each([
   ],
   ['trains', { strategy: 'guess' }, 'ap'],
   ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
-] as const)('a link to %s with %j shows %s', (name, settings, expected) => {
-  const record = recordOf(name);
-  expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
-});
+] as const)(
+  'a link to the case study %s with settings %j selects the options %s',
+  (name, settings, expected) => {
+    const record = recordOf(name);
+    expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
+  },
+);
 
-it('shows no step where the settings are none of them', () => {
+it('a case study’s slider selects nothing if the run’s settings match none of its positions', () => {
   const record = recordOf('upi');
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
@@ -89,13 +91,13 @@ it('shows no step where the settings are none of them', () => {
 });
 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
-  'in %s each option can be chosen after any other, and leaves the other controls alone',
+  'in %s each option can be chosen after any other, without changing the other controls',
   (_, record) => {
     for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
       let run = runOf(record, {});
       const controls = controlsOf(record, run, view);
-      // Backwards and forwards, so that every control is changed while the others are off their defaults.
+      // Two passes, in both option orders, so that each control changes while the others are off their defaults.
       for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
         const ids = control.options.map(({ id }) => id);
         for (const id of [...ids.toReversed(), ...ids]) {
@@ -108,7 +110,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
   },
 );
 
-it('takes back one part of a strategy and keeps the others, also where a file sets it itself', () => {
+it('one control can revert its part of a strategy while the other parts stay', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
   const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
@@ -120,7 +122,7 @@ it('takes back one part of a strategy and keeps the others, also where a file se
     ]);
 });
 
-it('combines the modes with a slider whose steps are strategies', () => {
+it('the mode selector works together with a slider that chooses between strategies', () => {
   const whatif = recordOf('whatif');
   const steps = Object.keys(whatif.scenario.strategies!).map((id) => ({
     id,

@@ -1,4 +1,3 @@
-/** Compared systems in the full app share one playhead and receive the same interventions. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run } from '../../src/engine/index.ts';
@@ -15,7 +14,6 @@ interface SystemSnapshot {
   readonly hash: number;
 }
 
-/** The run, time and hash of every displayed system, main system first. */
 function shown({ app }: AppHarness): readonly SystemSnapshot[] {
   return [app, ...app.comparedApps()].map((one) => {
     const frame = one.frame();
@@ -24,7 +22,6 @@ function shown({ app }: AppHarness): readonly SystemSnapshot[] {
   });
 }
 
-/** Pauses and runs frames until all systems reach the playhead. */
 function rest(harness: AppHarness): void {
   harness.app.actions.play(false);
   for (let i = 0; i < 30; i++) harness.frame();
@@ -37,7 +34,7 @@ function playUntil(harness: AppHarness, moment: number): void {
 
 const of = (run: Run, mode: Mode): Run => ({ ...run, mode });
 
-/** Wraps runs as compared systems without saved Tunable settings. */
+/** Wraps runs in the form that `compare` takes, with no saved Tunable settings (`parked`). */
 const beside = (...runs: readonly Run[]) => runs.map((run) => ({ run, parked: [] }));
 
 function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnessOptions = {}) {
@@ -52,7 +49,6 @@ function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnes
   return harness;
 }
 
-/** Asserts that each system's hash matches a standalone simulation of its run. */
 function expectMatchesStandalone(harness: AppHarness): void {
   const systems = shown(harness);
   const { playhead } = harness.state();
@@ -83,8 +79,8 @@ function expectInterventions(
   expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
 }
 
-describe('comparing three systems', () => {
-  test('applies cuts, payments, faults and “Repair all” to each, matching standalone runs', () => {
+describe('comparing three runs side by side', () => {
+  test('applies every intervention to each, with the same results as standalone runs', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -107,7 +103,7 @@ describe('comparing three systems', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('gives every system the same random draws', () => {
+  test('gives every run the same random draws', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -130,7 +126,7 @@ describe('comparing three systems', () => {
     }
   });
 
-  test('applies undo, redo, a new seed and a restart to every system', () => {
+  test('applies undo, redo, a new seed and a restart to every run', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -154,7 +150,7 @@ describe('comparing three systems', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('shares the traffic level but keeps mode and quorum settings per system', () => {
+  test('shares the traffic level but keeps mode and quorum settings per run', () => {
     const harness = compared(['ap']);
     const [comparedRun] = harness.app.comparedApps();
     harness.app.actions.refit('crowd.size', 12);
@@ -174,7 +170,7 @@ describe('comparing three systems', () => {
   });
 });
 
-test('the “As shipped” setting applies only to its own system in a comparison', () => {
+test('the “As shipped” setting applies only to its own run in a comparison', () => {
   const harness = compared(['cp']);
   harness.app.actions.tune([{ path: 'asShipped', value: true }]);
   rest(harness);
@@ -282,7 +278,7 @@ describe('an intervention that one compared run would refuse', () => {
   test('applies to no run while the client has a request in flight in any of them', () => {
     const harness = compared(['cp']);
     const { actions } = harness.app;
-    // The main system (AP) replies at once; the compared one (CP) waits for a majority.
+    // The main run (AP) replies at once; the compared one (CP) waits for a majority.
     actions.setMode('ap');
     rest(harness);
     actions.cut(ISLAND);
@@ -304,7 +300,7 @@ describe('the playhead in a comparison', () => {
   test('waits for an unresponsive worker and resumes once it is replaced', () => {
     const harness = compared(['ap']);
     playUntil(harness, 2 * SECOND);
-    // Silences the most recently opened worker, which belongs to the compared system.
+    // Silences the most recently opened worker, which belongs to the compared run.
     harness.silence();
     harness.frame();
     const { playhead } = harness.state();
@@ -316,7 +312,7 @@ describe('the playhead in a comparison', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('moves all systems to the same time when seeking back', () => {
+  test('moves all compared runs to the same time when seeking back', () => {
     const harness = compared();
     playUntil(harness, 4 * SECOND);
     harness.app.actions.look(2_345_678);
@@ -326,7 +322,7 @@ describe('the playhead in a comparison', () => {
   });
 });
 
-test('closing a comparison leaves the main run unchanged, and starting the opening closes it', () => {
+test('closing a comparison leaves the main run unchanged', () => {
   const harness = compared();
   playUntil(harness, 3 * SECOND);
   rest(harness);
@@ -340,7 +336,7 @@ test('closing a comparison leaves the main run unchanged, and starting the openi
   expect(harness.state().comparedRuns).toEqual([]);
 });
 
-test('a compared system that throws reports the failure without blocking playback', () => {
+test('a compared run that throws reports the failure without blocking playback', () => {
   const harness = compared(['ap'], {
     createSimulation: (run) => {
       if (run.mode === 'tunable') throw new Error('broken on purpose');
@@ -357,7 +353,7 @@ test('a compared system that throws reports the failure without blocking playbac
   expectMatchesStandalone(harness);
 });
 
-test('a compared system that throws with a request in flight does not block later interventions', () => {
+test('a compared run that throws with a request in flight does not block later interventions', () => {
   const harness = compared(['cp'], {
     createSimulation: (run) => {
       if (run.mode === 'tunable') throw new Error('broken on purpose');
@@ -386,7 +382,7 @@ test('a compared system that throws with a request in flight does not block late
   expect(harness.state().notice?.key).toBe('handNothing');
 });
 
-test('a saved link restores the same compared systems at the same time', () => {
+test('a saved link restores the same compared runs at the same time', () => {
   const harness = compared();
   harness.app.actions.cut(ISLAND);
   playUntil(harness, 3 * SECOND);

@@ -23,7 +23,6 @@ function freePlay(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-/** Pauses and runs frames until all pending work is done. */
 function rest(harness: AppHarness): void {
   harness.app.actions.play(false);
   for (let quiet = 0; quiet < 10; quiet++) {
@@ -41,18 +40,17 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** Frames from the intervention to the worker's death. `next` is the frames before the intervention. */
+  /** Both count frames: `next` before the intervention is made, and `after` from then until the worker dies. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
   acts: fc.boolean(),
 });
 
-test('run, time, hash, branches and interventions survive workers dying or hanging at random times', () => {
+test('the run’s state survives workers dying or hanging at random times', () => {
   const property = fc.property(fc.array(death, { minLength: 1, maxLength: 6 }), (deaths) => {
     const harness = freePlay();
     const { app, state } = harness;
-    // Creates a branch by intervening in the past.
     app.actions.intervene({ kind: 'crash', host: 'worli' });
     rest(harness);
     app.actions.look(ms(1050));

@@ -1,4 +1,3 @@
-/** The diagram builder replays the run; its output must not depend on earlier seeks. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';

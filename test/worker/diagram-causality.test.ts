@@ -1,4 +1,3 @@
-/** Checks happens-before on random message exchanges against a transitive closure. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { futureOf, inFuture, inPast, pastOf } from '../../src/worker/space-time/cone.ts';
@@ -16,7 +15,7 @@ interface Exchange {
 
 type Open<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** Builds an exchange in which each step is a send, a receive or a local event. */
+/** Builds a random message exchange between processes, in which each step is a send, a receive or a local event. */
 function exchangeOf(steps: readonly (readonly [number, number, number])[]): Exchange {
   const events: Event[] = [];
   const hops: Open<CausalHop>[] = [];

@@ -5,10 +5,8 @@ import { serveDiagramWorker } from '../../src/worker/space-time/serve.ts';
 
 export interface DiagramHarness {
   readonly open: OpenDiagramWorker;
-  /** Number of workers opened so far. */
   readonly opened: () => number;
   readonly closed: () => number;
-  /** Kills the most recently opened worker. */
   readonly kill: () => void;
 }
 

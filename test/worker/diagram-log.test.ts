@@ -1,11 +1,13 @@
-/** The run log records which received message caused each message to be sent. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Flight, Observer, Run } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/history-io/run-log.ts';
 import { runWith } from './opening-run.ts';
 
-/** Reference for message causes. Without disk latency, a replica sends in the step in which it receives. */
+/**
+ * Independently records which received message caused each sent one. This works because, without disk latency, a
+ * replica sends in the same step in which it receives.
+ */
 class Witness implements Observer {
   readonly after = new Map<number, number | null>();
   private taken: { readonly id: number; readonly slot: number } | null = null;

@@ -1,4 +1,3 @@
-/** The diagram's time axis shows the latest activity that fits, with idle periods compressed. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stretchesOf } from '../../src/worker/space-time/time.ts';

@@ -1,4 +1,3 @@
-/** Checks the diff of two runs against a brute-force comparison of their histories. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { createSimulation, operationId } from '../../src/engine/index.ts';
@@ -12,7 +11,6 @@ import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** An operation's outcome in a history, found by linear search. */
 function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
   for (const one of operations) {
     const asked =
@@ -25,7 +23,6 @@ function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): Compa
   return 'absent';
 }
 
-/** Lists each operation whose outcome differs, formatted as "client time here there". */
 function bruteForce(here: HistoryPrefix, there: HistoryPrefix): string[] {
   const all = [...here.operations, ...there.operations].map(
     (one) => `${one.client} ${one.invokedAt} ${fateIn(here, one)} ${fateIn(there, one)}`,

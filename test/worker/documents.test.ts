@@ -1,4 +1,3 @@
-/** Opening files and links from other engine revisions, and reloading runs too large for a link. */
 import { describe, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../src/engine/validation/limits.ts';
 import { createSimulation, differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';

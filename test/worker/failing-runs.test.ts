@@ -1,4 +1,3 @@
-/** A simulation that throws must produce one notice and leave the page usable. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
@@ -42,7 +41,6 @@ function engineThatBreaks(end: number): typeof createSimulation {
   };
 }
 
-/** Opens free play and partitions South Mumbai. */
 function freePlay(create: typeof createSimulation): AppHarness {
   const harness = openAppHarness({ createSimulation: create });
   const { actions } = harness.app;
@@ -72,7 +70,6 @@ describe('a run whose simulation throws', () => {
       expect(harness.state().run).toEqual(run);
       expect(harness.state().slice.groups.length).toBe(2);
       expect(harness.workersOpened()).toBe(1);
-      // The restored run resumes from its playhead.
       const { playhead } = harness.state();
       harness.app.actions.play(true);
       harness.until((state) => state.playhead > playhead + ms(200));

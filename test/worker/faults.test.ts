@@ -1,4 +1,3 @@
-/** Each kind of fault through RunHost: summaries, frames, undo, redo and seeking. */
 import { expect, test, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';

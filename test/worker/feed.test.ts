@@ -1,4 +1,3 @@
-/** The worker's event log and inspector data: exact at any time, bounded, and not sent while closed. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { EVENT_LOG_LINES } from '../../src/engine/event-log/event-log.ts';
@@ -22,7 +21,6 @@ function hostOf(run: Run, wallMs = patientClock()): RunHost {
   return new RunHost(checkpointAt(run), { createSimulation, wallMs });
 }
 
-/** The event log of an uninterrupted simulation, as the reference. */
 function straight(run: Run, until: number): readonly LogEvent[] {
   return simulated(run, until).chronicle;
 }
@@ -58,7 +56,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode)
     expect(feedAt(host, 2_500_000)).toEqual(straight(host.checkpoint.run, 2_500_000));
   });
 
-  test('counts every protocol note, even when repeats are merged', () => {
+  test('counts every protocol event, even when repeats are merged', () => {
     const simulation = createSimulation(runWith(mode), { notes: true });
     simulation.runUntil(3_900_000);
     const counts = new Map<string, number>();

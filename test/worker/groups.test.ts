@@ -18,7 +18,6 @@ import { groupsIn, groupsOf, levelsOf, votesOf } from '../../src/worker/shared/g
 
 const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
 
-/** The partition sides of a scenario when `fibres` are cut. */
 function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): Group[] {
   const simulation = createSimulation(runOf({ scenario, ...(mode && { mode }) }));
   return groupsIn(simulation, fibres);
@@ -33,7 +32,7 @@ test('each named cut produces exactly its two named sides', () => {
   }
 });
 
-test('a connected network is one group without an availability statement', () => {
+test('a connected network is a single group with no availability label', () => {
   expect(groupsOf(mumbai, [], 'cp')).toMatchObject([{ copies: 5, of: 5, statement: 'none' }]);
   expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
 });
@@ -92,14 +91,13 @@ test('under Tunable, a side’s availability follows the consistency levels', ()
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
 
-test('under AP, a side answers alone only if its consistency levels allow it', () => {
+test('under AP, a side is labelled as answering on its own only if its consistency levels allow it', () => {
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
     return sidesIn(scenario, cut('island-city'), 'ap').map(({ statement }) => statement);
   };
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
-  // Reads at level ONE still succeed where writes are refused.
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
   // Two of the wallet's three replicas are in the south. Fallbacks count unless the quorum is strict.
@@ -130,7 +128,6 @@ test('under Raft, a side’s majority counts the current voters', () => {
     ['south', 'can-decide', 2, { have: 2, of: 3 }],
     ['north', 'cannot-decide', 3, { have: 1, of: 3 }],
   ]);
-  // Changes the membership mid-run.
   const hosts = mumbai.hosts.map(({ id }) => id);
   const simulation = createSimulation({
     ...runOf({ scenario }),
@@ -213,7 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two Mumbai racks isolated, the large side's hosts differ, so it gets no statement.
+  // With two Mumbai racks isolated, only some hosts of the large side have a quorum, so the side gets no
+  // availability label.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });

@@ -1,4 +1,3 @@
-/** Checking uploaded histories in a worker, with streamed results and immediate cancellation. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';
 import { runText } from '../../src/history-io/run-histories.ts';

@@ -1,4 +1,3 @@
-/** A run too large for a link is saved as text, in both per-tab and shared storage. */
 import { expect, test } from 'vitest';
 import { blankRun, initialState } from '../../src/store/run/initial.ts';
 import { Autosave } from '../../src/store/app/autosave.ts';
@@ -25,10 +24,8 @@ const interventions = Array.from({ length: 100 }, (_, index) => ({
   at: 2_000_000 + index,
   fibres: ['harbour'],
 }));
-/** Two runs, with seeds 7 and 8. */
 const RUNS = [7, 8].map((seed) => ({ ...blankRun('mumbai', seed), interventions }));
 
-/** Simulates opening or reloading a tab with these storages. */
 function openTab(storage: Storage, tab: Storage) {
   const late = { now: () => workshop, load: () => Promise.resolve(workshop) };
   const address = { read: () => '', write: () => undefined };

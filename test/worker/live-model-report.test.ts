@@ -1,4 +1,3 @@
-/** The live consistency-model report for the displayed run. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watchConsistency } from '../../src/store/jobs/run-consistency.ts';
 import type { RunConsistencyReport } from '../../src/store/jobs/run-consistency.ts';
@@ -7,7 +6,7 @@ import type { OpenJudge } from '../../src/worker/check/client.ts';
 import { openCheckHarness } from './check-harness.ts';
 import { openAppHarness } from './app-harness.ts';
 
-test('rechecks consistency only after new operations and sends only those to the worker', async () => {
+test('rechecks consistency only after new operations', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { app, until, frame, state } = openAppHarness();
@@ -39,7 +38,6 @@ test('rechecks consistency only after new operations and sends only those to the
     checked: 1,
   });
 
-  // Time passing without new operations triggers no check.
   for (let i = 0; i < 100; i++) frame();
   await vi.advanceTimersByTimeAsync(10_000);
   expect(heard).toHaveLength(1);
@@ -52,7 +50,6 @@ test('rechecks consistency only after new operations and sends only those to the
   const changes = asked.flatMap((one) => (one.kind === 'operations' ? one.news.changed : []));
   expect(new Set(changes.map(([at]) => at))).toEqual(new Set([1]));
 
-  // A killed worker is replaced and receives the whole history again.
   const last = heard.at(-1);
   const count = heard.length;
   harness.kill();

@@ -1,4 +1,3 @@
-/** While the worker lazy-loads the full engine, messages are queued. A failed load is reported. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
@@ -122,12 +121,12 @@ describe('lazy-loading the full engine in the worker', () => {
     expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
-  describe('is triggered by a mode switch that reaches a Raft-only run', () => {
+  describe('is triggered when a run on the Raft-only engine receives a mode switch', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
 
-    test('through interventions adopted from a compared system', async () => {
+    test('through interventions copied from a compared run', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -245,7 +244,7 @@ describe('the engine client while the worker is fetching', () => {
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('allows the worker’s startup timeout, even if the fetch is for an abandoned run', async () => {
+  test('waits for the longer startup timeout, even if the fetch is for an abandoned run', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

@@ -50,7 +50,7 @@ test('violations and lost writes survive transfer to the page unchanged', () => 
   expect(arrived.lostWrites).toEqual(slice.lostWrites);
 });
 
-test('a re-simulation of the same run sends only new records, and a different run sends all differences', () => {
+test('after re-simulating the same run, only new operation records are sent to the page', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   const early = sliceAt(ms(3000));
   receiver.unpack(sender.pack(early, RUN));

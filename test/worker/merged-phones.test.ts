@@ -1,4 +1,3 @@
-/** Staleness shown on phones and value labels for mergeable data and for multi-key services. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -41,7 +40,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
   };
 }
 
-test('after concurrent writes in a partition, each writer’s phone is stale for lack of the other’s', () => {
+test('after concurrent writes in a partition, each writer’s value is stale because it lacks the other’s write', () => {
   const wrote = at(friends, 9, 'page', [
     { kind: 'cut', at: 2 * SECOND, fibres: APART },
     act(3, 'meera', 'page', 'write', { text: 'sweets. ' }),
@@ -49,7 +48,7 @@ test('after concurrent writes in a partition, each writer’s phone is stale for
     { kind: 'heal', at: 5 * SECOND, fibres: APART },
   ]);
   expect(wrote.phone('meera').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
-  // Meera's write was acknowledged before Kabir's reply, and his phone still lacks it.
+  // Meera's write was acknowledged before Kabir got his reply, and the value that he saw still lacks it.
   expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
 });
 
@@ -66,7 +65,7 @@ test('a replica of mergeable data is stale only if it lacks another replica’s 
   expect(both.stale).toEqual([true, true, true]);
 });
 
-test('a phone shows outcomes only for the focused key', () => {
+test('a client shows outcomes only for the key being viewed', () => {
   const said: Intervention = {
     kind: 'invoke',
     at: 3 * SECOND,

@@ -1,10 +1,9 @@
-/** Narrated stepping through a run, as presenter view does it. */
 import { expect, test, vi } from 'vitest';
 import { openAppHarness } from './app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-test('narrated steps stop at the run’s start and, going forward, once the replicas converge', () => {
+test('stepping in presenter view ends at the run’s start or, going forward, once the replicas converge', () => {
   const harness = openAppHarness();
   const { app, state } = harness;
   const settle = (): void => {
@@ -24,7 +23,8 @@ test('narrated steps stop at the run’s start and, going forward, once the repl
   harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
   app.actions.play(false);
   settle();
-  // Ravi's reply precedes full replication. The remaining replication is not a step of its own.
+  // Ravi gets his reply before all replicas have the write, and presenter view does not stop at the remaining
+  // replication messages.
   expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);

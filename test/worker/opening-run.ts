@@ -1,4 +1,3 @@
-/** The opening's interventions and helpers that build runs from them, for the worker tests. */
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import type { RunCheckpoint } from '../../src/worker/shared/messages.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';

@@ -1,4 +1,3 @@
-/** Plays the opening headlessly on the real engine and checks each step's claims, over many seeds. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { OPENING_LEADER, OPENING_SEED } from '../../src/store/run/first-run.ts';
@@ -47,7 +46,10 @@ const atStep =
   (state: State): boolean =>
     state.openingStep === name;
 
-/** Plays until `stop` (by default the end card), confirming every prompt. Returns the steps seen. */
+/**
+ * Plays the guided intro until `stop` (by default its closing screen), confirming every prompt. Returns the steps
+ * seen.
+ */
 function playThrough(
   harness: AppHarness,
   stop: (state: State) => boolean = asks('doors'),
@@ -67,7 +69,7 @@ function playThrough(
   return seen;
 }
 
-test('with reduced motion, every press of Next advances the opening, however early it comes', () => {
+test('with reduced motion, every press of Next advances the guided intro, however early it comes', () => {
   const harness = openAppHarness({ reducedMotion: true });
   const { proceed } = harness.app.actions;
   harness.until(({ slice }) => slice.time > 0);
@@ -82,8 +84,8 @@ test('with reduced motion, every press of Next advances the opening, however ear
   expect(presses).toBeGreaterThan(5);
 });
 
-describe('the opening on its pinned seed', () => {
-  test('matches the claims of every step and takes under a minute', () => {
+describe('the guided intro on its fixed seed', () => {
+  test('behaves as each step’s caption says', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
     let screen = 0;
@@ -95,7 +97,7 @@ describe('the opening on its pinned seed', () => {
     expect(harness.state().slice.leader).toBe(OPENING_LEADER);
 
     const agreeing = harness.until(asks('cut'));
-    // Two operations in slow motion, plus reading time for the caption.
+    // This step should take about 6.5 s: two operations in slow motion, plus reading time for the caption.
     expect(agreeing).toBeGreaterThan(5500);
     expect(agreeing).toBeLessThan(7500);
     screen += agreeing;
@@ -181,13 +183,13 @@ describe('the opening on its pinned seed', () => {
       lost: { client: 'asha', amount: 400 },
     });
     expect(harness.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
-    // The phones keep their old balances until they read again.
+    // The clients keep their old balances until they read again.
     expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
 
     screen += harness.until(asks('next'));
     actions.proceed();
     screen += harness.until(asks('doors'));
-    // Allows the user 1.5 s for each of three actions.
+    // The whole intro must take under a minute, allowing the user 1.5 s for each of three actions.
     expect(screen).toBeLessThan(60_000 - 3 * 1500);
     actions.proceed();
     harness.frame();
@@ -235,8 +237,8 @@ describe('the opening on its pinned seed', () => {
   });
 });
 
-describe('user input during the opening', () => {
-  test('a cut that does not separate the phones is refused with a notice', () => {
+describe('user input during the guided intro', () => {
+  test('a cut that does not separate the two clients is refused with a notice', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     for (const fibres of [['harbour'], ['western-line', 'airoli']]) {
@@ -248,7 +250,7 @@ describe('user input during the opening', () => {
     }
   });
 
-  test('a different cut with Asha in the minority is accepted, and the facts record its sides', () => {
+  test('a cut other than the suggested one is accepted if it leaves Asha in the minority', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // Separates Nariman Point and Vashi from the rest.
@@ -263,7 +265,7 @@ describe('user input during the opening', () => {
     expect(facts.oneStory).toBe(true);
   });
 
-  test('after 8 s without input the prompt repeats, and the opening never advances by itself', () => {
+  test('after 8 s without input, the prompt repeats instead of advancing', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
@@ -287,7 +289,7 @@ describe('user input during the opening', () => {
     harness.until(asks('doors'));
   });
 
-  test('in presenter view nothing advances automatically, and undo goes back from the end card', () => {
+  test('in presenter view nothing advances automatically', () => {
     const harness = openAppHarness();
     const { app, state, until, frame } = harness;
     const leaveAlone = (): void => {
@@ -317,7 +319,7 @@ describe('user input during the opening', () => {
     app.store.setState({ led: true });
     const shown = () => {
       until(({ asked }) => asked !== null);
-      // Lets pending frames arrive; the opening does not advance meanwhile.
+      // Lets pending frames arrive; the guided intro does not advance meanwhile.
       for (let i = 0; i < 40; i++) harness.frame();
       const { openingStep, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
@@ -361,7 +363,7 @@ describe('user input during the opening', () => {
     expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
 
-  test('can restart, pause and skip the opening', () => {
+  test('can restart, pause and skip the guided intro', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     harness.app.actions.startAgain();
@@ -379,7 +381,7 @@ describe('user input during the opening', () => {
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`the opening’s claims hold and its recorded facts match the run over ${SEEDS} seeds`, () => {
+test(`the guided intro’s claims hold for ${SEEDS} seeds`, () => {
   let exact = 0;
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();
@@ -401,10 +403,10 @@ test(`the opening’s claims hold and its recorded facts match the run over ${SE
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // The leader is in the north about three times in five.
+  // Only seeds that elect a leader in the north count as `exact`, which is about three in five.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 
-test('a fresh app starts with the opening’s pinned seed', () => {
+test('a fresh app starts with the guided intro’s fixed seed', () => {
   expect(openAppHarness().state().run.seed).toBe(OPENING_SEED);
 });

@@ -1,4 +1,3 @@
-/** The charts' dashed series (the same run under the other mode), and the charts during a replay. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
@@ -52,14 +51,13 @@ function metricsAlone(run: Run, time: number, shown?: Scenario['shown']): Metric
   return measureMetrics(simulation, withFocus(simulation.scenario, shown));
 }
 
-/** Asserts that the dashed series matches a standalone run of the other mode at the series' time. */
 function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
   if (!otherMode) return;
   const other = switched(run, otherMode.mode, parked, scenario.shown).run;
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
-/** Checks 60 frames, then asserts that the other mode's series has reached the playhead. */
+/** Checks the other mode's chart line over 60 frames, then asserts that it has reached the playhead. */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
   for (let i = 0; i < 60; i++) {
@@ -73,7 +71,7 @@ function expectToFollow(harness: AppHarness, mode: Mode): void {
   expectOwnRun(state);
 }
 
-describe('the other mode’s dashed series', () => {
+describe('the chart line of the other mode', () => {
   test.each<[string, Mode, Mode]>([
     ['mumbai', 'cp', 'ap'],
     ['mumbai', 'ap', 'cp'],
@@ -90,7 +88,7 @@ describe('the other mode’s dashed series', () => {
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // The two series swap at once, with no frame in which either is missing.
+      // The two modes' chart lines swap at once, with no frame in which either is missing.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );
@@ -113,7 +111,7 @@ describe('the other mode’s dashed series', () => {
     expectOwnRun(state());
   });
 
-  test('appears in free play but not during the opening', () => {
+  test('appears in free play but not during the guided intro', () => {
     const harness = openAppHarness({ device: LAPTOP });
     rest(harness);
     expect(harness.state().otherMode).toBeNull();
@@ -165,7 +163,7 @@ describe('the other mode’s dashed series', () => {
     expectToFollow(harness, 'ap');
   });
 
-  test('follows the focused service and key', () => {
+  test('follows the service and key being viewed', () => {
     const harness = open({ run: runOf({ scenario: 'trains' }) }, { besideFrames: 2 });
     const all = focusOptions(harness.state().scenario);
     expect(all.length).toBeGreaterThan(1);
@@ -225,7 +223,7 @@ describe('the other mode’s dashed series', () => {
     expect(harness.state().otherMode).toBeNull();
   });
 
-  test('can be switched off, which persists and avoids starting its worker', () => {
+  test('can be switched off, so that its worker is not started', () => {
     const harness = open();
     rest(harness);
     harness.app.actions.setShowOtherMode(false);
@@ -265,7 +263,6 @@ describe('a replayed run', () => {
     expect(seen.length).toBeGreaterThanOrEqual(Math.max(3, Math.floor(screenMs / 200)));
     const { run, slice } = harness.state();
     expect(seen[1]).toEqual(metricsAlone(run, times[1]!));
-    // Measuring during the replay must not change the run.
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 

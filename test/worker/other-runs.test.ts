@@ -1,4 +1,3 @@
-/** Readings of another strategy on the page, and the runs behind a grid. */
 import { expect, it } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -29,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('continues the other run while time moves forward, and starts again when it goes back', () => {
+it('a cached run under another strategy continues as time advances, and restarts when time goes back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -43,7 +42,7 @@ it('continues the other run while time moves forward, and starts again when it g
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('measures under a strategy even where the run sets the same field, and keeps its other settings', () => {
+it('a metric that names a strategy overrides only the run’s conflicting settings', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
@@ -52,7 +51,7 @@ it('measures under a strategy even where the run sets the same field, and keeps 
   expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
 });
 
-it('selects the last moments by `last`, and multiplies by `times`', () => {
+it('`last` restricts a metric to recent operations, and `times` multiplies it', () => {
   const simulation = simulated(early, 6);
   const recent = simulation.history.filter(
     ({ invokedAt, outcome }) => outcome !== null && invokedAt >= 4 * SECOND,
@@ -62,20 +61,26 @@ it('selects the last moments by `last`, and multiplies by `times`', () => {
   expect(evaluate(reading, simulation).value).toBe(20 * recent.length);
 });
 
-it.each(whatif.grid!.columns)('a cell of the column %s is the run of that variant', (variant) => {
-  const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
-  expect(run.scenario).toBe('whatif');
-  const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
-    (one) => simulated(one, 0).scenario,
-  );
-  expect(opened).toEqual(claimed);
-});
+it.each(whatif.grid!.columns)(
+  'a cell in column %s of the strategy comparison grid runs that scenario variant',
+  (variant) => {
+    const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
+    expect(run.scenario).toBe('whatif');
+    const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
+      (one) => simulated(one, 0).scenario,
+    );
+    expect(opened).toEqual(claimed);
+  },
+);
 
-it.each([whatif, monsoon])('the idle phones of $scenario.name change no trace', (system) => {
-  const clients = system.scenario.clients.filter(({ workload }) => workload);
-  expect(clients.length).toBeLessThan(system.scenario.clients.length);
-  const run = runOf(system, {}, 1);
-  const { strategies: _, invariants: __, ...rest } = system.scenario;
-  const without = { ...run, scenario: { ...rest, clients } };
-  expect(simulated(run, 3).traceHash()).toBe(simulated(without, 3).traceHash());
-});
+it.each([whatif, monsoon])(
+  'the idle interactive clients of $scenario.name do not change the trace hash',
+  (system) => {
+    const clients = system.scenario.clients.filter(({ workload }) => workload);
+    expect(clients.length).toBeLessThan(system.scenario.clients.length);
+    const run = runOf(system, {}, 1);
+    const { strategies: _, invariants: __, ...rest } = system.scenario;
+    const without = { ...run, scenario: { ...rest, clients } };
+    expect(simulated(run, 3).traceHash()).toBe(simulated(without, 3).traceHash());
+  },
+);

@@ -1,4 +1,3 @@
-/** The payment switch and the bank store different datatypes under the same key. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
@@ -9,7 +8,7 @@ import { checkpointAt } from './opening-run.ts';
 
 const ADDRESS = 'bank-mumbai:meera';
 
-test('only the switch’s replicas display a payment list, not the bank’s', () => {
+test('only the payment switch’s replicas display a payment list, not the bank’s', () => {
   const run: Run = {
     scenario: upi,
     settings: [],

@@ -1,4 +1,3 @@
-/** What the map predicts for a departure board must match the replies to actual reads there. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -21,7 +20,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'the map’s predicted read results match the actual replies in %s',
+  'the read results that the map shows for each replica match the actual replies in %s',
   (name) => {
     const run = runOf(name);
     const over = createSimulation(run);

@@ -1,4 +1,3 @@
-/** Prefetched modes must match runs simulated on demand, and run only when resources allow. */
 import { describe, expect, test } from 'vitest';
 import { MODES, createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
@@ -61,15 +60,14 @@ function alone(run: Run, time: number): Simulation {
   return simulation;
 }
 
-/** Ignores `otherMode`, which a data-saving device does not compute. */
+/** The state without `otherMode` (the other mode's chart line), which a data-saving device does not compute. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
-/** Asserts that the displayed summary matches a standalone simulation. */
 function expectExact({ run, playhead, slice }: State): void {
   expect(slice).toEqual(takeSlice(alone(run, playhead), run));
 }
 
-describe('a prefetched mode', () => {
+describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('appears instantly and gives the same state as simulating on demand', () => {
     const [prefetching, waiting] = [openAtRest(), openAtRest({ device: SAVING })];
     for (const harness of [prefetching, waiting]) harness.rest();
@@ -83,7 +81,7 @@ describe('a prefetched mode', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is painted before the link and workers are updated, and is not rendered twice', () => {
+  test('is painted before the link and workers are updated', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -143,7 +141,7 @@ describe('a prefetched mode', () => {
   });
 
   test('is never shown without the latest intervention, however late its worker replies', () => {
-    // One of these delays falls between sending the new checkpoint and the worker's reply.
+    // Try a range of delays, so that one falls between sending the new checkpoint and the worker's reply.
     for (let frames = 12; frames < 22; frames++) {
       const { app, state, until, rest } = openAtRest({ besideFrames: 2 });
       rest();
@@ -169,7 +167,7 @@ describe('a prefetched mode', () => {
     expect(state().feed?.lines).toEqual(alone({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
-  test('never stands beside the readings of the mode before', () => {
+  test('clears the previous mode’s metrics as soon as it is shown', () => {
     const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
     app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
@@ -181,7 +179,7 @@ describe('a prefetched mode', () => {
     expect(state().timelineResults?.readings).toBeTruthy();
   });
 
-  test('supports seeking through its past, and undo returns without a replay', () => {
+  test('supports seeking back and undo without a replay', () => {
     const { app, state, until, rest, choose, begun } = openAtRest();
     rest();
     choose('ap');
@@ -295,7 +293,7 @@ describe('a prefetched mode', () => {
     expect(begun).toEqual([...MODES, ...MODES]);
   });
 
-  test('that is not ready keeps the old run on screen, reports progress and can be cancelled', () => {
+  test('that is not ready yet keeps the old run on screen and reports progress', () => {
     const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
     const { slice } = state();
@@ -351,13 +349,13 @@ describe('limited prefetching', () => {
     ['of a run that takes no time', { lookMs: 0.01 }],
     ['within another page', { embedded: true }],
     ['on one core', { device: { hardwareConcurrency: 1 } }],
-  ])('prefetches only the dashed series’ mode %s', (_, options) => {
+  ])('prefetches only the mode that the charts compare with %s', (_, options) => {
     const { rest, begun } = openAtRest(options);
     rest();
     expect(begun).toEqual(['cp', 'ap']);
   });
 
-  test('reuses the previous mode’s run for the dashed series after switching to a third mode', () => {
+  test('after switching to a third mode, reuses the previous mode’s run for the charts’ comparison line', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });
     rest();
     choose('tunable');

@@ -1,4 +1,3 @@
-/** Timeline queries beyond the playhead, and how their work is split into small slices. */
 import { expect, test, vi } from 'vitest';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -13,7 +12,7 @@ import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
 const sorted = (times: readonly number[]): readonly number[] => times.toSorted((a, b) => a - b);
 
-test('reading a run’s steps incrementally gives the same times as reading them at once', () => {
+test('reading a run’s event times incrementally gives the same result as reading them at once', () => {
   const simulation = createSimulation(runWith('ap', OPENING_INTERVENTIONS));
   const reader = new StepReader();
   const pieces: ReturnType<typeof stepsOf>[] = [];
@@ -28,7 +27,7 @@ test('reading a run’s steps incrementally gives the same times as reading them
   }
 });
 
-test('a leader change counts as a decision step, and every protocol note as an event step', () => {
+test('the timeline can step to each leader change as a `decision` and each protocol event as an `event`', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -41,14 +40,13 @@ test('a leader change counts as a decision step, and every protocol note as an e
 
 interface Search {
   readonly found: RunQueryResult | undefined;
-  /** Total simulated time. `longest` is the most simulated between two yields. */
+  /** Total time simulated by the search. `longest` is the most simulated between two yields. */
   readonly total: number;
   readonly longest: number;
 }
 
-/** Searches for the next step after `from`. `back` is how far `from` is behind the latest played time. */
+/** Searches for the next event of kind `by` after `from`. `back` is how far `from` is behind the latest played time. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
-  // Each clock read advances the clock by 1 ms.
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
   const host = new RunHost({ ...checkpointAt(run, from), frontier: from + back }, ports);
@@ -71,7 +69,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
   return { found: answers[0], total, longest };
 }
 
-test('finds a distant step in small slices and returns the events at exactly that time', () => {
+test('a search finds a distant event without simulating long between yields', () => {
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
@@ -91,14 +89,14 @@ test('finds a distant step in small slices and returns the events at exactly tha
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search that finds no step simulates its range only once', () => {
+test('a search that finds no next event simulates its range only once', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('a narrated search ends exactly at its limit even if replicas change at that time', () => {
+test('presenter view’s search for the next event ends exactly at its limit, even if replicas change then', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };
@@ -107,7 +105,8 @@ test('a narrated search ends exactly at its limit even if replicas change at tha
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // One stride later a third replica has the value, so sampling per stride would miss this state.
+  // One simulation step (`STRIDE`) later a third replica has the value, so a search that overshot its limit would
+  // see a different state.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

@@ -39,7 +39,6 @@ function crowded(mode: Mode) {
 const yes = ({ outcome }: OperationRecord): boolean => outcome === 'ok' || outcome === 'declined';
 const isRead = ({ op }: OperationRecord): boolean => op.f === 'read';
 
-/** The nearest-rank percentile of sorted `times`. */
 function ranked(times: readonly number[], share: number): number | null {
   return times[Math.max(1, Math.ceil(share * times.length)) - 1] ?? null;
 }
@@ -54,7 +53,7 @@ function latency(records: readonly OperationRecord[], read: boolean) {
 }
 
 /**
- * Counts reads that missed a write that began after the returned version's write finished and was acknowledged
+ * Counts stale reads: those that missed a write which was newer than the version returned and was acknowledged
  * before the read began. `worst` is the longest such lag.
  */
 function staleReads(records: readonly OperationRecord[]): { reads: number; worst: number } {
@@ -118,7 +117,6 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     expect(measures.samples.list.length).toBeGreaterThan(0);
 
-    // Checks the per-side counts shown on the page.
     const slice = takeSlice(simulation, run);
     const hosts = scenario.services['main']!.hosts;
     const after = history.filter((one) => one.outcome !== null && one.invokedAt >= CUT_AT);

@@ -1,4 +1,3 @@
-/** "Repair all" fixes every fault as a single undoable step. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -38,7 +37,6 @@ function settle(harness: AppHarness, count: number): void {
   for (let i = 0; i < 40; i++) harness.frame();
 }
 
-/** The interventions needed to repair the faults still active at the playhead. */
 function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   const { run, playhead } = harness.state();
   const simulation = createSimulation(run);
@@ -46,7 +44,7 @@ function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   return repairInterventions(simulation);
 }
 
-test('“Repair all” fixes all faults at one instant, undoes as one step and replays identically', () => {
+test('“Repair all” fixes all faults as a single undoable step', () => {
   fc.assert(
     fc.property(fc.shuffledSubarray([...BROKEN], { minLength: 2 }), (faults) => {
       const harness = freePlay();
@@ -80,7 +78,7 @@ test('“Repair all” fixes all faults at one instant, undoes as one step and r
   );
 });
 
-test('“Repair all” covers a fault injected just before it, and a second press does nothing', () => {
+test('“Repair all” covers a fault injected just before it', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'cut', fibres: ['harbour', 'airoli'] });
@@ -96,7 +94,7 @@ test('“Repair all” covers a fault injected just before it, and a second pres
   expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
 });
 
-test('“Repair all” reports that nothing is broken, noting an active storm', () => {
+test('“Repair all” says that there is nothing to repair when only a self-ending storm is active', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.repairAll();

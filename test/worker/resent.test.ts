@@ -1,4 +1,3 @@
-/** How a lost and retransmitted message appears on the map, in the event log and in the diagram. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/history-io/run-log.ts';

@@ -257,7 +257,6 @@ describe('undo', () => {
       expect(host.redo(1_300_000).checkpoint.run).toEqual(forked);
       expect(hashAt(host, 2_000_000)).toBe(simulated(forked, 2_000_000).prefixHash());
     }
-    // A further undo removes the original branch's last intervention.
     host.undo(1_300_000);
     expect(host.undo(1_300_000).checkpoint.run).toEqual(
       runWith('ap', OPENING_INTERVENTIONS.slice(0, -1)),
@@ -368,7 +367,7 @@ test('a paused playhead always gets its exact summary, whatever the frame rate',
   }
 });
 
-test('a phone’s balance changes only when its client receives a reply', () => {
+test('a client’s balance changes only when it receives a reply', () => {
   let wall = 0;
   const host = hostOf(runWith('ap'), () => wall);
   const phonesAt = (time: number): unknown => {
@@ -384,7 +383,6 @@ test('a phone’s balance changes only when its client receives a reply', () => 
     ['asha', 600, false],
     ['ravi', 600, false],
   ]);
-  // Ravi has sent no request, so his phone still shows 600 and is flagged as stale.
   expect(phonesAt(1_400_000)).toEqual([
     ['asha', 500, false],
     ['ravi', 600, true],
@@ -395,7 +393,7 @@ test('a phone’s balance changes only when its client receives a reply', () => 
   ]);
 });
 
-test('a host adopts a checkpoint of the same run with different interventions and matches its hash', () => {
+test('a host given a checkpoint with different interventions reaches the same hash as a fresh run', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

@@ -1,4 +1,3 @@
-/** Switching scenarios and adding background traffic in the real app. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { decodeLink } from '../../src/share/link.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
@@ -20,7 +19,7 @@ const india = (harness: AppHarness): void => {
 };
 
 describe('opening another scenario', () => {
-  it('starts it playing with a leader and its own clients, and can switch back', () => {
+  it('starts it playing with its own clients', () => {
     const harness = freePlay();
     india(harness);
     const { state, app, until } = harness;
@@ -44,7 +43,7 @@ describe('opening another scenario', () => {
     until(({ slice }) => slice.cuts['mumbai-delhi'] !== undefined);
     expect(state().notice).toMatchObject({
       key: 'reroutedOneMore',
-      // Two hops of 25 and 22.5 ms instead of one of 20.
+      // The detour takes two links of 25 and 22.5 ms instead of one of 20.
       parameters: { via: 'bengaluru', extra: 27_500, joins: 'delhi' },
     });
     expect(state().slice.groups).toHaveLength(1);
@@ -71,7 +70,7 @@ describe('adding background traffic', () => {
       invokedAt: paid.invokedAt,
     });
     until(({ slice }) => slice.operations.length > 30);
-    // Background clients never use the phones' wallet.
+    // Background clients never use the interactive clients' wallet.
     const { slice, scenario } = state();
     const key = scenario.clients[0]?.key;
     expect(slice.operations.filter(({ op }) => op.key === key).every(({ byHand }) => byHand)).toBe(
@@ -83,7 +82,7 @@ describe('adding background traffic', () => {
     until((now) => now.scenario.clients.length === 2);
   });
 
-  it('keeps queues bounded under overload, and the table’s rows sum to all requests', () => {
+  it('keeps queues bounded under overload', () => {
     const { app, state, until } = freePlay();
     app.actions.refit('crowd.size', 200);
     app.actions.refit('services.main.serviceMicros', 1000);

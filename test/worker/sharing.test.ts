@@ -1,4 +1,3 @@
-/** A link's title, start time, autoplay and lock take effect for the recipient. */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -10,7 +9,6 @@ import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
-/** Free play with South Mumbai partitioned, paused at 8 s. */
 function cutOff(): AppHarness {
   const harness = openAppHarness();
   const { actions } = harness.app;
@@ -196,7 +194,7 @@ describe('opening a shared link', () => {
     expect(harness.state().run).toEqual(left!.run);
   });
 
-  test('restores the time, branch and compared systems', () => {
+  test('restores the time, branch and compared runs', () => {
     const sender = cutOff();
     const { actions } = sender.app;
     actions.setMode('ap');
@@ -327,7 +325,7 @@ describe('opening a shared link', () => {
   });
 });
 
-test('a link restores the sender’s focus, and a link without one resets to the default', () => {
+test('a link restores the service and key that its sender was viewing', () => {
   const run = { scenario: 'merging', settings: [], seed: 7, interventions: [], engineRevision: 1 };
   const seats = { service: 'seats', key: 'seats' };
   const sender = opened({ run, playhead: SECOND });

@@ -64,14 +64,12 @@ const lossOf = (version: number, at: number): LostWrite => ({
   cause: 'concurrent-lww',
 });
 
-/** The number of list items in a delta. */
 const itemsSent = ({ operations, violations, lostWrites }: SliceDelta): number =>
   [violations, lostWrites].reduce(
     (n, list) => n + list.changed.length,
     operations.changed.numbers.length / NUMBERS,
   );
 
-/** A random edit to one list: append, replace an item, or truncate as a seek does. */
 const step = fc.record({
   list: fc.constantFrom('operations', 'violations', 'lostWrites', 'marks'),
   what: fc.oneof(
@@ -143,7 +141,6 @@ test('under traffic, the receiver always has the full summary and only changes a
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;
-  /** Advances to `at` and asserts that the received summary equals the worker's. */
   const show = (simulation: Simulation, at: number): RunSummary => {
     simulation.runUntil(at);
     const slice = takeSlice(simulation, CROWD);
@@ -165,11 +162,11 @@ test('under traffic, the receiver always has the full summary and only changes a
   for (const list of [violations, lostWrites]) expect(list.length).toBeGreaterThan(50);
   expect(meters.marks.length).toBe(operations.length);
   expect(meters.marks.some((mark) => (mark & MARK.stale) !== 0)).toBe(true);
-  // Each operation is sent twice (invoked, completed); findings once, or twice if refined.
+  // Each operation is sent twice (invoked, completed); each violation or lost write once, or twice if it is later
+  // updated.
   expect(sent).toBeLessThanOrEqual(
     2 * operations.length + 2 * (violations.length + lostWrites.length),
   );
-  // Without changes nothing is sent, and the lists keep their identity.
   sent = 0;
   const again = show(simulation, ms(9000));
   expect(sent).toBe(0);
@@ -177,7 +174,6 @@ test('under traffic, the receiver always has the full summary and only changes a
     expect(again[list]).toBe(end[list]);
   }
 
-  // Seeks back and continues on another branch.
   const intervention: Intervention = { kind: 'heal', at: ms(4000) + 1, fibres: ISLAND };
   expect(early!.intervene(intervention)).toBeNull();
   for (let at = ms(4000); at <= ms(7000); at += ms(200)) show(early!, at);

@@ -1,4 +1,3 @@
-/** No action is lost when lazy features load late or the user acts before the worker replies. */
 import { expect, test, vi } from 'vitest';
 import * as workshop from '../../src/store/app/lazy-features.ts';
 import type { LazyFeatures } from '../../src/store/app/lazy-features.ts';
@@ -53,7 +52,7 @@ test('a saved run is not overwritten while lazy features are still loading', () 
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
 });
 
-test('a mode chosen before lazy features load applies to the run as it is once they have', async () => {
+test('a mode chosen while its code is still loading applies to the run as it is once loading ends', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');
@@ -64,7 +63,7 @@ test('a mode chosen before lazy features load applies to the run as it is once t
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
 });
 
-test('starting the opening cancels a mode change that is waiting for lazy features', async () => {
+test('starting the guided intro cancels a mode change that is waiting for lazy-loaded code', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');

@@ -1,4 +1,3 @@
-/** Which replicas and phones are marked stale for lacking an acknowledged payment. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
@@ -6,7 +5,7 @@ import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, pay, runOf, SECOND } from '../engine/runs.ts';
 
-/** The stale replicas at this time, and each phone's staleness in seconds. */
+/** The stale replicas at this time, and how many seconds each client's value has been stale. */
 function behind(
   mode: Mode,
   seconds: number,
@@ -49,7 +48,7 @@ test('under AP, each side of a partition is stale for lack of the other side’s
       ['ravi', 3],
     ],
   ]);
-  // Last write wins discarded Asha's payment, so only her phone is stale.
+  // Last write wins discarded Asha's payment, so only the balance that she saw is stale.
   expect(behind('ap', 20)).toEqual([
     [],
     [

@@ -1,4 +1,3 @@
-/** Multiple tabs and full storage must not lose or mix up saved work. */
 import { describe, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
@@ -24,7 +23,6 @@ function rest(harness: AppHarness): void {
   for (let i = 0; i < 20; i++) harness.frame();
 }
 
-/** Simulates reloading the same tab. */
 function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
   app.stop();
   const harness = openAppHarness({ saved, tab, fragment: address.fragment });
@@ -58,7 +56,6 @@ describe('two tabs', () => {
     second.app.actions.setSound(true);
     const third = openAppHarness({ saved });
     expect(third.state()).toMatchObject({ theme: 'dark', language: 'hi', sound: true });
-    // A preference that was reset stays reset when the other tab saves later.
     first.app.actions.setTheme('system');
     second.app.save();
     expect(openAppHarness({ saved }).state()).toMatchObject({ theme: 'system', language: 'hi' });

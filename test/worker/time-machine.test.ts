@@ -1,4 +1,3 @@
-/** Time travel in the full app: stepping, branching and comparing branches. */
 import { expect, test, vi } from 'vitest';
 import { createSimulation, mumbai } from '../../src/engine/index.ts';
 import { runDifference, branchTree, modeOfRun } from '../../src/store/run/branch-tree.ts';
@@ -15,7 +14,6 @@ const settle = (harness: AppHarness): void => {
   for (let i = 0; i < 40; i++) harness.frame();
 };
 
-/** An AP run with South Mumbai partitioned and one payment on each side, paused. */
 function partitionedRun(): AppHarness {
   const harness = openAppHarness();
   const { actions } = harness.app;
@@ -55,7 +53,7 @@ test('stepping seeks to violations and faults and reports the events there', () 
   expect(harness.state().run).toEqual(run);
 });
 
-test('a repair in the past resumes playback until replicas converge, unless nothing is broken', () => {
+test('a repair made in the past resumes playback until the replicas converge', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -137,7 +135,7 @@ test('a branch keeps its name and number when another branch forks from it', () 
   actions.requestTimeline({ kind: 'name', branch: null, name: 'Pause' });
   settle(harness);
   expect(summarize()).toEqual([[1, 'Pause', 2]]);
-  // The branch grows after being named, so its named prefix is shared with the next fork.
+  // The named branch gets another intervention, so the next fork shares the part that existed when it was named.
   actions.intervene({ kind: 'crash', host: 'bkc' });
   settle(harness);
   actions.look(5_000_000);
@@ -227,7 +225,6 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   expect(comparison?.there.contradictions).toBe(1);
   // `apart` means that writes can still be lost: sides accepted them and have not yet converged.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
-  // The comparison follows the playhead.
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
   expect(harness.state().timelineResults?.comparison?.operations).toEqual([]);
@@ -257,7 +254,6 @@ test('moving an intervention earlier creates a branch', () => {
     ...run.interventions.slice(1),
   ]);
   expect(shifted.playhead).toBe(playhead);
-  // Repeated moves share one branch and one undo step.
   for (const moved of [1, 2]) {
     const [on] = harness.state().run.interventions;
     harness.app.actions.requestTimeline({ kind: 'shift', act: on!, by: -200_000 });
@@ -307,7 +303,6 @@ test('repairs of the same links match across branches regardless of link order',
 
 const kindsOf = ({ run }: State): readonly string[] => run.interventions.map(({ kind }) => kind);
 
-/** A run with a cut at 2 s and a replica paused at 4 s, stopped at 6 s. */
 function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   const harness = openAppHarness(options);
   const { actions } = harness.app;
@@ -358,7 +353,7 @@ test('naming a branch while an intervention is pending loses no branch', () => {
     { id: 2, name: null },
   ];
   expect(harness.state().branches).toMatchObject(named);
-  // The next branch comes from the worker, which must have the name too.
+  // The next branch list comes from the worker, so this checks that the worker received the name too.
   actions.look(2_200_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'worli' });
@@ -388,7 +383,7 @@ test('a step requested while an intervention is pending runs after it', () => {
   expect(playhead).toBe(run.interventions[1]!.at);
 });
 
-test('an explicitly chosen mode and the same default mode count as the same system', () => {
+test('choosing the default mode explicitly does not count as a difference between branches', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -426,7 +421,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
     },
   ],
   ['playing on', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
-])('a step search in progress is cancelled by %s', (_, interrupt, expectInterrupted) => {
+])('a search for the next event is cancelled by %s', (_, interrupt, expectInterrupted) => {
   // Slows the worker so that the search takes many frames.
   const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
   const { actions } = harness.app;

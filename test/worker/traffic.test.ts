@@ -1,4 +1,3 @@
-/** Background traffic in free play: defaults, playback speed and the idle pause. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { LIMITS, createSimulation, resolveScenario } from '../../src/engine/index.ts';
@@ -37,7 +36,7 @@ describe('a fresh playground', () => {
     expect(state().scenario.crowd?.size).toBe(12);
   });
 
-  it('adds no traffic to the opening or to a scenario with scripted clients', () => {
+  it('adds no traffic to the guided intro or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
     until(({ openingStep }) => openingStep === 'agree');
     expect(state().run.settings).toEqual([]);
@@ -46,7 +45,7 @@ describe('a fresh playground', () => {
     expect(state().run.settings).toEqual([]);
   });
 
-  it('keeps the traffic level on “Start again”, and undo reverts a level change', () => {
+  it('keeps the traffic level on “Start again”', () => {
     const harness = playground();
     const { app, state, until } = harness;
     app.actions.setTraffic('heavy');
@@ -155,7 +154,7 @@ describe('playback speed with traffic', () => {
     },
   );
 
-  it('still slows down for a payment from the user’s phone', () => {
+  it('still slows down for a payment made by the user', () => {
     const { app, state, until } = playground();
     app.actions.pay('asha', 100);
     until(({ speed }) => speed.because === 'hand', 2000);

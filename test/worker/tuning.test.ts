@@ -51,7 +51,7 @@ describe('a change of quorum settings', () => {
     }
   });
 
-  it('is ignored during the opening', () => {
+  it('is ignored during the guided intro', () => {
     const { app, state } = openAppHarness();
     onTestFinished(() => app.stop());
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');

@@ -21,7 +21,7 @@ const scenario: Scenario = {
   ],
 };
 
-test('a client of a second wallet service gets a phone and its operations are listed', () => {
+test('a client of a second wallet service is shown with its operations', () => {
   const pay = { kind: 'change', key: 'nest', change: { kind: 'pay', amount: 200 } } as const;
   const run: Run = {
     scenario,

@@ -1,6 +1,6 @@
 /**
- * Loads the released engine and the working tree's engine for the regression guards P1, P3, P5 and P14. Both are
- * bundled the same way and loaded fresh, so that neither carries JIT state from another benchmark.
+ * Loads the released engine and the working tree's engine for the benchmarks that detect regressions (P1, P3, P5,
+ * P14). Both are bundled the same way and loaded fresh, so that neither carries JIT state from another benchmark.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,6 @@ function checkOut(root: string, folder: string): boolean {
   );
 }
 
-/** Bundles the engine sources in `tree` into `folder` and imports the bundle. */
 async function bundleEngine(tree: string, folder: string): Promise<Engine> {
   const { build } = await import('vite');
   const entry = join(folder, 'engine.ts');
@@ -48,7 +47,6 @@ async function bundleEngine(tree: string, folder: string): Promise<Engine> {
   return (await import(pathToFileURL(join(folder, 'dist', 'engine.mjs')).href)) as Engine;
 }
 
-/** Returns the current and the baseline engine, or null if the baseline is unavailable. */
 export async function bothEngines(root: string): Promise<readonly [Engine, Engine] | null> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-baseline-'));
   try {

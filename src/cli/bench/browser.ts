@@ -24,7 +24,6 @@ export async function browserRate(root: string): Promise<BenchRow> {
   });
 }
 
-/** Wall-clock milliseconds per round for Node, a first worker and a second worker. */
 async function timeRounds(
   root: string,
   { browser, address, folder }: BuiltPage,

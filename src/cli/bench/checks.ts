@@ -34,12 +34,11 @@ const KINDS: readonly {
   { model: 'register', processes: 10, operations: 100, losses: 1 },
   { model: 'cas-strict', processes: 10, operations: 100, losses: 2 },
   { model: 'cas-jepsen', processes: 12, operations: 150, losses: 1 },
-  // Longer histories take the naive search hours.
+  // These histories are short because the naive search would take hours on longer ones.
   { model: 'kv-append', processes: 5, operations: 30, losses: 0 },
   { model: 'multi-register', processes: 6, operations: 60, losses: 1 },
 ];
 
-/** Deterministic pseudo-random numbers (Lehmer generator). */
 function lehmer(seed: number): () => number {
   let state = 48_271 * seed;
   return () => (state = (state * 48_271) % 2_147_483_647);
@@ -137,8 +136,8 @@ const WAITING = 1000;
 const HOLDS = 400_000;
 
 /**
- * Measures the online checker: cost per event in event queue pop-push pairs ("holds"), and heap after a long run
- * relative to a short one.
+ * Measures the online checker's time per event, in units of one pop and push on the event queue (a "hold"), and
+ * its heap after a long run relative to a short one.
  */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];
@@ -157,7 +156,6 @@ function liveCost(): Record<string, number> {
   };
 }
 
-/** Bytes that the online checker retains after `operations` operations. */
 function heapAfter(operations: number): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;

@@ -28,7 +28,6 @@ function signal(processes: readonly number[], name: 'SIGSTOP' | 'SIGCONT'): void
   }
 }
 
-/** Runs `work` while the renderer processes are slowed down by `factor`. */
 export async function withCpuThrottle<T>(
   browser: Browser,
   factor: number,

@@ -13,7 +13,6 @@ const ROUNDS = 5;
 const GUARD_ROUNDS = 15;
 const HOLDS = 400_000;
 
-/** Estimates the event queue's size as the number of messages in flight halfway through the run. */
 function pendingIn(run: Run): number {
   const simulation = createSimulation(run);
   simulation.runUntil(simulation.scenario.duration / 2);
@@ -22,7 +21,10 @@ function pendingIn(run: Run): number {
 
 type Guard = (engines: readonly Engine[]) => BenchRow;
 
-/** Defines a benchmark whose budget derives from the baseline. `engines` is [current, baseline]. */
+/**
+ * Defines a regression benchmark, whose budget is set by the released engine's result. `engines` is [current,
+ * released].
+ */
 const guard =
   (name: RowName, measure: Guard) =>
   async (root: string): Promise<BenchRow> => {
@@ -30,13 +32,12 @@ const guard =
     return engines ? measure(engines) : notMeasured(name, NO_BASELINE);
   };
 
-/** Returns each contestant's median time after warm-up, and the number of warm-up rounds. */
+/** Returns the median time of each function after warm-up, and the number of warm-up rounds. */
 function race(contestants: readonly (() => void)[]): { ms: readonly number[]; warmUps: number } {
   const warmUps = warmUp(contestants);
   return { ms: interleaved(contestants, GUARD_ROUNDS), warmUps };
 }
 
-/** Returns a function that runs the saturated Raft scenario to completion. */
 function raftOf(engine: Engine, how: 'runToEnd' | 'runUnwatched'): () => void {
   const run = engine.freshRun(engine.saturated(), 'cp');
   return () => void engine[how](run);
@@ -69,7 +70,7 @@ export const simulatedRate = guard('P3', (engines) => {
   const [current, baseline] = [0, 1].map((engine) =>
     rates.filter((_, index) => index % 2 === engine),
   );
-  // Judge by the slowest mode.
+  // The result is the speed of the slowest consistency mode.
   return guardedRow('P3', Math.min(...current!), Math.min(...baseline!), {
     ...Object.fromEntries(MODES.map((mode, index) => [mode, current![index]!])),
     ...Object.fromEntries(MODES.map((mode, index) => [`${mode}Baseline`, baseline![index]!])),
@@ -96,7 +97,10 @@ export const observationCost = guard('P5', (engines) => {
  */
 const ETCD_HOLDS = 40;
 
-/** Counts messages delivered between replicas, the only kind that etcd's library has. */
+/**
+ * Counts only messages delivered between replicas, for a fair comparison with etcd's Raft library, which has no
+ * client messages.
+ */
 function betweenReplicas(run: Run): number {
   let count = 0;
   const counter = {
@@ -147,7 +151,6 @@ export function crowdedCost(): BenchRow {
 
 const SEEDS = 40;
 
-/** Single-core throughput of swarm runs, including generation, simulation and checking. */
 export function swarmRate(): BenchRow {
   let from = 0;
   let broken = 0;

@@ -28,7 +28,6 @@ function frameUnder(mode: Mode): Frame {
   return takePicture(simulation);
 }
 
-/** Returns a function that encodes, transfers and decodes a frame, reusing the buffer. */
 function transferFrame(frame: Frame): () => void {
   let spare: Float64Array | undefined;
   return () => {

@@ -1,6 +1,7 @@
 /**
- * P7: frame times in Chromium while `mumbai` plays at 1x with heavy traffic and a partition. Measured for one run
- * with charts that overlay the other mode, and for three runs side by side.
+ * Benchmark P7: frame times in Chromium while the `mumbai` scenario plays at 1x with heavy traffic and a
+ * partition. Measured for one run whose charts also plot a second consistency mode, and for three runs side by
+ * side.
  */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
@@ -28,7 +29,6 @@ const THREE = `document.querySelectorAll('.lane').length === 3 && !document.quer
 interface Frames {
   readonly alone: PageProfile;
   readonly three: PageProfile;
-  /** Timings from a separate page that checks an imported history. */
   readonly imported: ImportTimings;
 }
 
@@ -62,7 +62,6 @@ export async function frameTimes(root: string): Promise<BenchRow> {
 const tenths = (value: number): number => Math.round(value * 10) / 10;
 const longest = ({ tasks }: PageProfile): number => Math.round(Math.max(0, ...tasks));
 
-/** Number of messages in flight at the midpoint of the measured interval. */
 function inFlight(): number {
   const simulation = createSimulation(RUN);
   simulation.runUntil(FROM + (SECONDS * 1_000_000) / 2);

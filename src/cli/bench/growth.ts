@@ -21,9 +21,13 @@ type Model = JudgedModel | 'causal';
 const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
 const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
 
-/** Generates an EDN history without our header, so initial values are inferred as for a foreign file. */
+/**
+ * Generates an EDN history without this app's header line, so that `check` infers the initial values, as it does
+ * for other tools' files.
+ */
 function textOf(model: JudgedModel, events: number, seed: number): string {
-  // Bank transfers are not unique, so unanswered ones would soon make the verdict undecided.
+  // Lose no replies in bank histories: transfers are not unique, so unanswered ones would soon leave the checker
+  // unable to decide.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }

@@ -34,7 +34,6 @@ export async function measureImport(built: BuiltPage, run: Run): Promise<ImportT
   return { tookMs, tasks };
 }
 
-/** Simulates the run until its EDN history has at least `LINES` lines, and returns the history. */
 function historyOf(run: Run): string {
   const simulation = createSimulation(run);
   let text = '';
@@ -45,7 +44,6 @@ function historyOf(run: Run): string {
   return text;
 }
 
-/** Page script that starts recording long tasks in `window.longTasks`. */
 const WATCH = `window.longTasks = [];
   new PerformanceObserver((list) => {
     for (const { duration } of list.getEntries()) window.longTasks.push(duration);

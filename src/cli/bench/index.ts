@@ -50,7 +50,6 @@ const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 
 export const BENCH_USAGE = 'npm run --silent bench -- [--only P1,P3] [--json] [--help]';
 
-/** Runs the selected benchmarks and returns the text for stdout. */
 export async function bench(argv: readonly string[], root: string): Promise<string> {
   if (argv.includes('--help') || argv.includes('-h')) return `${BENCH_USAGE}\n`;
   const { json, only } = options(argv);

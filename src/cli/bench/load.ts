@@ -13,15 +13,12 @@ import { pollPage } from './watch.ts';
 
 const WIRE_MAX_KB = 350;
 const MESSAGE_MAX_MS = 2000;
-/** Timeout for the first message to appear on the map. */
 const TIMEOUT_MS = 20_000;
 
 interface Loaded {
-  /** Paths of the requested files, relative to the build folder. */
   readonly files: readonly string[];
   /** Time from navigation to the first pixel on the message canvas; null on timeout. */
   readonly messageMs: number | null;
-  /** True if the map renders with JavaScript disabled. */
   readonly drawsWithoutScript: boolean;
 }
 

@@ -9,7 +9,10 @@ import { measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
-/** A time shortly before the run becomes too long for a second worker to prefetch the other mode. */
+/**
+ * A simulated time shortly before the history gets too long for the page to keep a second worker, which simulates
+ * the same run in another consistency mode.
+ */
 const BOTH_UNTIL = 130_000_000;
 
 /** Heap usage in bytes: JS objects, array buffers and browser objects such as DOM nodes. */
@@ -29,10 +32,6 @@ async function megabytes(send: SendCommand): Promise<number> {
   return (heap.usedSize + heap.backingStorageSize + heap.embedderHeapUsedSize) / 1e6;
 }
 
-/**
- * Returns a function that sends CDP commands to a worker, one at a time. Playwright has no worker sessions, so the
- * commands go through the browser's session.
- */
 async function workerSender(session: CDPSession, targetId: string): Promise<SendCommand> {
   const { sessionId } = await session.send('Target.attachToTarget', { targetId, flatten: false });
   return (method) =>

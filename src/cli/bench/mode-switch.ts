@@ -1,6 +1,6 @@
 /**
- * P13: time from clicking another mode until the toggle updates, and until the run is painted in that mode. The
- * painted run is recognised by its trace hash, which is precomputed here.
+ * Benchmark P13: time from clicking another consistency mode until the toggle updates, and until the run is
+ * painted in that mode. The painted run is recognised by its trace hash, which is precomputed here.
  */
 import type { Page } from 'playwright';
 import { SECOND } from '../../engine/internal.ts';
@@ -32,7 +32,6 @@ const PREFETCHED_MAX_MS = 300;
 /** Page script that turns on the browser's data saver, which disables prefetching. */
 const SAVE_DATA = `Object.defineProperty(navigator, 'connection', { value: { saveData: true } });`;
 
-/** A CP run paused at `playhead`, after a 20 s partition. */
 class SwitchCase {
   readonly run: Run;
   readonly playhead: Micros;
@@ -53,7 +52,6 @@ class SwitchCase {
   }
 }
 
-/** Milliseconds from the click until the toggle (`toggleMs`) and the new run (`ms`) are painted. */
 interface SwitchTiming {
   readonly toggleMs: number;
   readonly ms: number;
@@ -107,7 +105,6 @@ async function press(page: Page, mode: Mode, hash: string, factor: number): Prom
 
 type Press = Mode | { readonly slowed: Mode };
 
-/** Opens a fresh page, clicks each mode in turn and returns the timings. */
 async function visit(built: BuiltPage, one: SwitchCase, presses: readonly Press[], script = '') {
   const { run, playhead } = one;
   const page = await openLink(built, { run, playhead }, script);

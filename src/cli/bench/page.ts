@@ -1,4 +1,3 @@
-/** Builds and serves the app and launches Chromium for the duration of a measurement. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,11 +9,9 @@ export const NO_CHROMIUM = 'no Chromium found: install one or set CHROMIUM_PATH'
 export interface BuiltPage {
   readonly browser: Browser;
   readonly address: string;
-  /** The build output folder. */
   readonly folder: string;
 }
 
-/** Runs `measure` against a fresh build. Returns null if Chromium is not found. */
 export async function withBuiltPage<T>(
   root: string,
   measure: (page: BuiltPage) => Promise<T>,

@@ -1,4 +1,3 @@
-/** Helpers that open playground runs in the built page through share links. */
 import type { Page } from 'playwright';
 import { ENGINE_REVISION, builtIn } from '../../engine/index.ts';
 import type { Micros, Mode, Run } from '../../engine/index.ts';
@@ -11,7 +10,6 @@ export const PAGE_TIMEOUT_MS = 900_000;
 /** Simulation counts as finished once no worker has posted a message for this long. */
 const QUIET_MS = 1000;
 
-/** Settings applied by the UI's traffic control. */
 export const TRAFFIC = {
   light: [{ path: 'crowd.size', value: 12 }],
   heavy: [
@@ -31,7 +29,6 @@ export const playground = (scenario: MapName, traffic: keyof typeof TRAFFIC, mod
   engineRevision: ENGINE_REVISION,
 });
 
-/** Returns the run with the scenario's first named partition in effect from `from` to `until`. */
 export function partitioned(run: Run, from: Micros, until: Micros): Run {
   const { fibres } = builtIn(run.scenario as MapName)!.cuts[0]!;
   const interventions = [
@@ -42,8 +39,8 @@ export function partitioned(run: Run, from: Micros, until: Micros): Run {
 }
 
 /**
- * Page script that tracks worker activity. `awaited` holds workers that are silent but busy: starting, fetching or
- * building a frame.
+ * Page script that tracks worker activity. `awaited` is the set of workers that post no messages but are busy
+ * starting, fetching or building a frame.
  */
 const TRACK_WORKERS = `window.heardMs = Infinity;
   window.awaited = new Set();

@@ -29,7 +29,6 @@ function shuffle(values: Float64Array): void {
   }
 }
 
-/** Returns a function that does `holds` pop-push pairs on an `EventQueue` of `size` events. */
 export function holdOurs(size: number, holds: number): () => void {
   const queue = new EventQueue();
   for (let value = 0; value < size; value++) queue.push(HOLD_DELAYS[value & (DELAYS - 1)]!, value);

@@ -1,5 +1,3 @@
-/** Benchmark goals and budgets, and helpers to time and judge a result. */
-
 export interface BenchRow {
   /** Null if the benchmark could not be run. */
   readonly value: number | null;
@@ -8,7 +6,6 @@ export interface BenchRow {
   readonly moonshot: number;
   readonly met: boolean;
   readonly reason?: string;
-  /** Raw measurements from which `value` was computed. */
   readonly details?: Readonly<Record<string, number | null>>;
 }
 
@@ -21,8 +18,8 @@ export interface Goal {
 }
 
 /**
- * For the regression guards (P1, P3, P5, P14) the real budget comes from a baseline run; the figure here is the
- * baseline's slowest on record.
+ * Budget of each benchmark. P1, P3, P5 and P14 are instead judged against the released engine, measured in the
+ * same session; their figure here is that engine's slowest on record.
  */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
@@ -65,7 +62,6 @@ export const BENCH_GOALS = {
 
 export type RowName = keyof typeof BENCH_GOALS;
 
-/** Known reasons for missing a budget. The README has the figures. */
 const WHY_MISSED: Partial<Record<RowName, string>> = {
   P6: 'a seek replays up to 20,000 events, which a slow or busy core does not do in time',
   P11: 'small histories are over before the search is compiled',
@@ -99,7 +95,7 @@ export function measuredRow(
   return reason === undefined ? row : { ...row, reason };
 }
 
-/** Maximum slowdown relative to the baseline that a regression guard tolerates. */
+/** Maximum slowdown, relative to the released engine, that a regression benchmark tolerates. */
 const SLOWER_AT_MOST = 1.1;
 
 /** Judges a measurement against `baseline`, the released engine's result in the same run. */
@@ -145,7 +141,7 @@ const WARM_UPS = 40;
 const SPEEDUP_THRESHOLD = 0.95;
 
 /**
- * Runs all contestants until none gets faster, so that results do not depend on how often the JIT has recompiled
+ * Runs all the functions until none gets faster, so that results do not depend on how often the JIT has recompiled
  * them. Returns the number of rounds.
  */
 export function warmUp(contestants: readonly (() => void)[]): number {
@@ -163,8 +159,8 @@ export function warmUp(contestants: readonly (() => void)[]): number {
 }
 
 /**
- * Returns each contestant's median time. Rounds are interleaved so that machine noise affects all contestants
- * alike. An extra first round warms up and is not counted.
+ * Returns each function's median time. Rounds are interleaved so that machine noise affects all functions alike.
+ * An extra first round warms up and is not counted.
  */
 export function interleaved(
   contestants: readonly (() => void)[],

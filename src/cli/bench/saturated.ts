@@ -1,4 +1,3 @@
-/** Workloads for the engine speed benchmarks, shared by Node and the browser worker. */
 import { builtIn, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
 import type { Mode, Run, Scenario } from '../../engine/index.ts';
 
@@ -14,8 +13,8 @@ export function freshRun(scenario: Run['scenario'], mode: Mode): Run {
 }
 
 /**
- * Runs to completion with trace, history, checker and metrics. The event log, which only the UI needs, is off, as
- * in the swarm and `--runs`.
+ * Simulates a run to its end with trace, history, checker and metrics on. The event log is off, as in other CLI
+ * batches, because only the UI needs it.
  */
 export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
   const simulation = createSimulation(run, { chronicle: false });

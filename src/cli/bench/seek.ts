@@ -31,7 +31,6 @@ const RUN: Run = {
   engineRevision: ENGINE_REVISION,
 };
 
-/** Deterministic pseudo-random seek times (Lehmer generator), unsorted. */
 function seekTargets(): readonly Micros[] {
   let state = 48_271;
   return Array.from({ length: SEEKS }, () => {
@@ -48,13 +47,15 @@ function hosted(): RunHost {
   return host;
 }
 
-/** Simulates the same run in the same strides without recording, as the overhead baseline. */
+/**
+ * Simulates the same run in the same time steps without saving keyframes, as the baseline for the cost of saving
+ * them.
+ */
 function unrecorded(): void {
   const simulation = createSimulation(RUN);
   while (simulation.now < END) simulation.runUntil(simulation.now + STRIDE);
 }
 
-/** Heap bytes in use after a forced garbage collection. */
 function heap(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
@@ -96,7 +97,6 @@ export function seekTimes(): BenchRow {
 
 const tenths = (value: number): number => Math.round(value * 10) / 10;
 
-/** Counts the frames that match those of a plain forward simulation. */
 function equalFrames(blocks: ReadonlyMap<Micros, Float64Array>): number {
   const simulation = createSimulation(RUN);
   let equal = 0;

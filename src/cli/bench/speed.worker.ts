@@ -1,4 +1,3 @@
-/** Benchmark worker: on each message, runs saturated Raft and replies with the elapsed milliseconds. */
 import { freshRun, runToEnd, saturated } from './saturated.ts';
 import { timed } from './rows.ts';
 

@@ -1,4 +1,3 @@
-/** Runs a simulation with all observation disabled, as the reference for P5. */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run, Simulation } from '../../engine/index.ts';
 import { History } from '../../engine/history/recorder.ts';
@@ -15,7 +14,6 @@ class NoHistory extends History {
   override complete(): void {}
 }
 
-/** Runs to completion without trace, history, checker or metrics. */
 export function runUnwatched(run: Run): Simulation {
   const simulation = createSimulation(run, {
     measured: false,

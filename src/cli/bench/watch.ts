@@ -1,4 +1,3 @@
-/** Records an idle page's frame times, long tasks and React commits. */
 import type { Page } from 'playwright';
 
 export interface PageProfile {
@@ -8,7 +7,6 @@ export interface PageProfile {
   readonly tasks: readonly number[];
   /** Main-thread busy time per frame, in ms. */
   readonly main: number;
-  /** React commits per second. */
   readonly commits: number;
 }
 
@@ -55,7 +53,6 @@ export async function watch(page: Page, seconds: number): Promise<PageProfile> {
   return { ...seen, main };
 }
 
-/** Page script that collects frame intervals, long tasks and React commits for `seconds`. */
 const watchFor = (seconds: number): string => `new Promise((resolve) => {
   const gaps = [];
   const tasks = [];

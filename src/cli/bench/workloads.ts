@@ -40,7 +40,6 @@ class Store {
     this.active = Array.from({ length: keys }, (_, name) => ({ name, writes: 0 }));
   }
 
-  /** Deterministic pseudo-random integer in [0, end) (Lehmer generator). */
   below(end: number): number {
     return (this.state = (this.state * 48_271) % 2_147_483_647) % end;
   }
@@ -70,7 +69,6 @@ class Store {
 
 type RequestGenerator = (store: Store) => Request;
 
-/** Returns a generator whose requests are half reads and half the result of `write`. */
 const keyed =
   (
     read: string,

@@ -6,7 +6,6 @@
 import { hashIntegers, hashText32, mix32 } from './hash.ts';
 import type { Stamp } from './stamp.ts';
 
-/** Number of children of an inner node. */
 export const BRANCHES = 4;
 /** Depth of the leaves; the root is at depth 0. */
 export const LEAF_DEPTH = 3;
@@ -15,20 +14,17 @@ const LEAVES = BRANCHES ** LEAF_DEPTH;
 /** Hashes by depth, then by position. */
 export type MerkleTree = readonly Uint32Array[];
 
-/** A tree node as sent in a message. */
 export interface MerkleNode {
   readonly index: number;
   readonly hash: number;
 }
 
-/** A key and the version of it that the replica holds. */
 export interface MerkleEntry {
   readonly key: string;
   readonly id: number;
   readonly stamp: Stamp;
 }
 
-/** Index of the leaf that covers `key`. */
 export function leafOf(key: string): number {
   return hashText32(key) % LEAVES;
 }
@@ -60,7 +56,6 @@ function levelAbove(below: Uint32Array): Uint32Array {
   return level;
 }
 
-/** The root node, as sent in the first message of a comparison. */
 export function rootOf(tree: MerkleTree): readonly MerkleNode[] {
   return [{ index: 0, hash: tree[0]![0]! }];
 }
@@ -74,7 +69,6 @@ export function differingNodes(
   return nodes.filter(({ index, hash }) => tree[depth]![index] !== hash).map(({ index }) => index);
 }
 
-/** Returns the children of the nodes with the given `indices` at `depth`. */
 export function childrenOf(
   tree: MerkleTree,
   depth: number,

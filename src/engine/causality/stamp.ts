@@ -20,12 +20,10 @@ interface Stamped {
   readonly value: { readonly id: number };
 }
 
-/** Compares versions by stamp, breaking ties by version id. */
 export function compareVersions(a: Stamped, b: Stamped): number {
   return compareStamps(a.stamp, b.stamp) || a.value.id - b.value.id;
 }
 
-/** The newest version of each key. */
 export function newestOfEach(versions: readonly HeldVersion[]): HeldVersion[] {
   const newest = new Map<Key, HeldVersion>();
   for (const version of versions) {

@@ -7,7 +7,6 @@ export type VersionVector = readonly number[];
 
 export type Causality = 'equal' | 'before' | 'after' | 'concurrent';
 
-/** The empty vector, which every vector dominates. */
 export const NO_HISTORY: VersionVector = [];
 
 /** The least vector that dominates both (element-wise maximum). */

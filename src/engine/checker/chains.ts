@@ -1,6 +1,6 @@
 /**
- * A register's clusters by version. Updates link versions into chains, and walking a chain yields the edges of a
- * proof.
+ * Maps each version of a register to its write and reads (`Cluster`). Read-modify-writes link versions into
+ * chains, and walking a chain yields the edges of a violation's proof.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
@@ -10,8 +10,8 @@ import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
   /**
-   * Edges proving that `version` took effect: the chain of updates up to the first observed version. The start of
-   * the chain may already be retired.
+   * Edges proving that `version` took effect: the chain of updates from it to the first version that a client
+   * observed. The start of the chain may already have moved to `retired`.
    */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
@@ -26,7 +26,10 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The update edges still in memory between `version` and the block's `fVersion` and `sVersion`. */
+  /**
+   * The update edges, as far as still in memory, that connect `version` with the versions seen by the chain's
+   * earliest completion (`fVersion`) and latest invocation (`sVersion`).
+   */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -39,7 +42,10 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The newest cluster written at or after event `since` and known to have taken effect before event `call`. */
+  /**
+   * The newest version (as its `Cluster`) written at or after event `since` and known to have taken effect before
+   * event `call`.
+   */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
     for (const cluster of this.values()) {

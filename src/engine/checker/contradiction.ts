@@ -10,7 +10,6 @@ import type { JudgedEdge as Because } from './judgement.ts';
 import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
-/** An ordering cycle: why operation A must come after operation B, and also before B. */
 export interface OrderCycle {
   /** The single edge from B to A. */
   readonly after: readonly Because[];
@@ -18,15 +17,20 @@ export interface OrderCycle {
   readonly before: readonly Because[];
 }
 
-/** The operations that prove a violation, and the ordering cycle among them. */
 export interface Explained {
-  /** If `contradiction` is set, the first operation must come both after and before the second. */
+  /**
+   * The operations involved. If `contradiction` is set, it shows that the first must come both after and before
+   * the second.
+   */
   readonly operations: readonly OperationId[];
   /** Uses indices into `operations`. Null for a read of an unwritten value, or if no short cycle was found. */
   readonly contradiction: OrderCycle | null;
 }
 
-/** Maximum number of operations examined when a proof names only the ends of an update chain. */
+/**
+ * Maximum number of operations to examine when filling in an update chain of which the violation names only the
+ * two ends.
+ */
 const MOST_MEMBERS = 64;
 
 export function explainViolation(
@@ -47,7 +51,6 @@ export function explainViolation(
   return found;
 }
 
-/** Finds a cycle among `members` and returns it with only the operations it needs; null if none. */
 export function explainAmong(
   members: readonly OperationRecord[],
   blame: OperationId,
@@ -135,7 +138,6 @@ function firstOf<T, Found>(items: Iterable<T>, look: (item: T) => Found | null):
   return null;
 }
 
-/** The shortest cycle through `start` (breadth-first), or null. */
 function cycleFrom(edges: readonly Because[], start: number): OrderCycle | null {
   let paths: readonly (readonly Because[])[] = [[]];
   const seen = new Set<number>();

@@ -1,7 +1,4 @@
-/**
- * Builds a violation's proof: a few operations with ordering edges that no total order satisfies. Holds kinds and
- * parameters only; the text is in i18n/.
- */
+/** A violation's proof: a few operations with ordering edges that no total order satisfies. The text is in i18n/. */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
@@ -9,7 +6,6 @@ import type { RetiredVersion } from './retired-versions.ts';
 import type { EdgeWhy, Violation } from './verdict.ts';
 import type { Block, Cluster } from './zones.ts';
 
-/** One step of a proof: `from` must come before `to`. */
 export type EvidenceEdge = readonly [from: OperationId, to: OperationId, why: EdgeWhy];
 
 function violation(
@@ -18,7 +14,7 @@ function violation(
   versions: readonly VersionId[],
   edges: readonly EvidenceEdge[],
 ): Violation {
-  // Id 0 is no operation: it stands for the initial value or a forgotten version.
+  // Id 0 is not a real operation: it stands for the initial value or for a version that the checker has discarded.
   const real = edges.filter(([from, to]) => from !== to && to !== 0);
   const operations = new Set([...real.flatMap(([from, to]) => [from, to]), event.operation]);
   operations.delete(INITIAL);
@@ -37,8 +33,8 @@ function violation(
 }
 
 /**
- * Violation: a read returned a value that was not yet written or whose write failed. `shown` identifies the
- * observers.
+ * Violation: a read returned a value that was not yet written or whose write failed. The `shown` edges lead to the
+ * operations that observed the value.
  */
 export function thinAir(
   event: HistoryEvent,
@@ -48,7 +44,7 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Violation: two successful updates of the same version. `shown` proves that both took effect. */
+/** Violation: two successful updates of the same version. The `shown` edges prove that both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
@@ -91,8 +87,8 @@ export function staleInChain(
 }
 
 /**
- * Violation: an operation invoked at `call` returned `version` from block `u`, which conflicts with block `v`.
- * `links` are the update edges within the two blocks.
+ * Violation: an operation invoked at `call` returned `version` from block (chain of updates) `u`, which must come
+ * both before and after block `v`. `links` are the update edges within the two blocks.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -117,7 +113,10 @@ export function blockConflict(
   );
 }
 
-/** Edges to a block's witnesses: the first operation to confirm it (f) and the last to observe it (s). */
+/**
+ * Reads-from edges to the two operations that bound a chain of updates in time: the first to complete (`fOp`) and
+ * the last to be invoked (`sOp`).
+ */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -125,7 +124,10 @@ function endsOf(block: Block): EvidenceEdge[] {
   ];
 }
 
-/** Violation: a version was returned after it was proven overwritten. `shown` identifies its successor's observers. */
+/**
+ * Violation: a version was returned after it was proven overwritten. The `shown` edges lead to the operations that
+ * observed the next version.
+ */
 export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,
@@ -150,7 +152,10 @@ export function readOfRetired(
   );
 }
 
-/** Violation: any other ordering conflict between two versions. `shown` identifies the observers of `other`. */
+/**
+ * Violation: any other ordering conflict between two versions. The `shown` edges lead to the operations that
+ * observed `other`.
+ */
 export function disorder(
   event: HistoryEvent,
   version: VersionId,

@@ -1,7 +1,7 @@
 /**
- * Converts an imported register history to operation records, so that the checkers for runs apply. Processes
- * become clients, event indices become times, and values become their writers' ids. A read of a value written
- * twice is attributed only if just one of the writes had begun.
+ * Converts an imported register history to operation records, so that the checkers for simulated runs can be used
+ * on it. Processes become clients, event indices become times, and values become their writers' ids. If two writes
+ * wrote the same value, a read of it is attributed only if just one of them had begun.
  */
 import type { OperationRecord } from '../history/history.ts';
 import { operationsOf, firstUnder } from '../history/recorded.ts';
@@ -27,7 +27,6 @@ const REGISTERS: ReadonlySet<RecordedModel> = new Set([
 
 export const isOfRegisters = (model: RecordedModel): boolean => REGISTERS.has(model);
 
-/** Converts `history` to operation records. Returns null if it is not a register history. */
 export function imported({ model, init, events }: RecordedHistory): ImportedRecords | null {
   if (!isOfRegisters(model)) return null;
   const operations = operationsOf(events);
@@ -81,7 +80,6 @@ function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undef
     : { f: 'cas', key, expected: saw, data: 0 };
 }
 
-/** Index of writes by key and value, with each write's invocation time. */
 class Versions {
   private readonly init: unknown;
   private readonly unwritten: OperationId;

@@ -1,4 +1,3 @@
-/** Result types of the offline check of a recorded history. They hold kinds and parameters, not text. */
 import type { RecordedModel } from '../history/recorded.ts';
 import type { EdgeWhy, Verdict } from './verdict.ts';
 
@@ -30,7 +29,6 @@ export interface Judgement {
   readonly model: RecordedModel;
   /** `unknown` means that the step budget ran out; it must not be treated as `ok`. */
   readonly verdict: Verdict;
-  /** Number of operations in the history. */
   readonly operations: number;
   /**
    * Index of the first event that makes the history non-linearizable. Null if there is no violation or the budget

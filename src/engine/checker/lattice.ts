@@ -1,7 +1,4 @@
-/**
- * The lattice of consistency models: which model implies which, and which stay available under a partition (Bailis
- * et al., HAT, VLDB 2014).
- */
+/** Which model implies which, and which stay available under a partition (Bailis et al., HAT, VLDB 2014). */
 import type { Guarantee, Verdict } from './verdict.ts';
 
 /** Topologically sorted, strongest first. */

@@ -8,10 +8,12 @@ import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
 import type { VersionId } from '../model.ts';
 
-/** The ancestry relation of one version to another. */
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
-/** Shared between clones, so nodes are replaced when a tree moves. A root's pointers refer to itself. */
+/**
+ * A version in the ancestry tree. Cloned checkers share nodes, so attaching a tree to a new parent replaces its
+ * nodes instead of mutating them. A root's pointers refer to itself.
+ */
 class Node {
   readonly version: VersionId;
   readonly depth: number;
@@ -19,9 +21,9 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * First node of this node's unbranched path. A first child continues its parent's path, so within a path the
-   * deeper node descends from the other. `isCarriedOn` is the only mutable field; if another clone sets it, a path
-   * merely ends early.
+   * Head of this node's path. A node's first child continues its path and later children start new ones, so on one
+   * path the deeper node descends from the other. Clones share the mutable `isCarriedOn`; if another clone sets
+   * it, a path ends early, which is harmless.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -97,7 +99,6 @@ export class Lineage {
     return copy;
   }
 
-  /** Adds `version` as the root of a new tree. */
   private addRoot(version: VersionId): Node {
     const node = new Node(version, null);
     this.nodes.set(version, node);

@@ -13,7 +13,10 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /** `midway` means that the checker only receives operations invoked after a mode switch. */
+  /**
+   * `midway` means that checking starts mid-run, at a switch of consistency mode, and only sees operations invoked
+   * after the switch.
+   */
   constructor(midway = false) {
     this.midway = midway;
   }

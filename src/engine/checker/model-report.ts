@@ -54,7 +54,6 @@ export interface ModelReport {
     readonly reads: number;
     /** Overlapping pairs of operations on the same key, at least one of them a write. */
     readonly concurrent: number;
-    /** Operations whose outcome is unknown. */
     readonly pending: number;
   };
   /** The greatest staleness of any read. */
@@ -72,7 +71,6 @@ export interface ModelReportOptions {
 
 const BOUNDS: Bounds = { k: 10, t: 5_000_000 };
 
-/** Checks a simulated run's history against every consistency model. */
 export function modelReportOf(
   records: readonly OperationRecord[],
   options: ModelReportOptions = {},
@@ -242,7 +240,6 @@ function propagateVerdicts(
   return results;
 }
 
-/** Replays operation records through the online checkers. */
 class HistoryReplay {
   readonly events: readonly HistoryEvent[];
   private readonly records: readonly OperationRecord[];
@@ -251,14 +248,14 @@ class HistoryReplay {
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
     this.places = new Map(records.map(({ id }, place) => [id, place]));
-    // Remove the holes left by events that carry no information.
+    // `eventsOf` returns a sparse array, with holes for events that carry no information. `filter` removes the
+    // holes.
     this.events = eventsOf(records).filter(() => true);
   }
 
   readonly lookup = (id: OperationId): OperationRecord | undefined =>
     this.records[this.places.get(id) ?? -1];
 
-  /** Index of an operation in the history, or -1 if absent. */
   place(id: OperationId): number {
     return this.places.get(id) ?? -1;
   }
@@ -279,7 +276,10 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. With `hold` they are known to hold and only the counts are needed. */
+  /**
+   * Checks the session guarantees. If `hold` is true they are already known to hold, so only the numbers of
+   * checked reads are needed.
+   */
   sessions(
     models: WeakModels,
     hold: boolean,

@@ -1,7 +1,7 @@
 /**
- * Tracks versions written before a mode switch, for a checker that sees only later operations. A partitioned
- * replica may still return such a version: each may take effect once, until a version written after the switch has
- * been observed.
+ * Tracks versions written before a switch of consistency mode, for a checker that sees only later operations. A
+ * partitioned replica may still return such a version, so each is allowed to appear as a late write, once, until a
+ * version written after the switch has been observed.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';

@@ -30,11 +30,13 @@ export class RegisterChecker {
   private clusters = new VersionChains();
   private blocks = new Map<number, Block>();
   private blockCount = 0;
-  /** Invocation index of each open read, oldest first. A write's is stored in its cluster. */
+  /**
+   * Invocation index of each open read, oldest first. Open writes keep their invocation index in `clusters`
+   * instead.
+   */
   private reads = new Map<OperationId, number>();
   private retired = new RetiredVersions();
   private epoch = 0;
-  /** Event index of the last reset. */
   private resetAt = -1;
   /** The register's value at the last reset (null until known), and the operation that revealed it. */
   private initial: VersionId | null = INITIAL;
@@ -81,7 +83,6 @@ export class RegisterChecker {
     return copy;
   }
 
-  /** Number of retained clusters, a measure of the checker's memory use. */
   get size(): number {
     return this.clusters.size;
   }
@@ -125,8 +126,9 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path for most updates: the update extends the end of a chain and its version is still unobserved. It
-   * completes now, so nothing began later and `observe` and `glue` could find no violation.
+   * Fast path for most updates: the update extends the end of a chain and no one has read its version yet. No
+   * operation has been invoked since it completed, so the checks in `observe` and `glue` cannot fail and are
+   * skipped.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -179,7 +181,10 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that the update which wrote `behind` saw `seen`, so the two versions must be adjacent. */
+  /**
+   * Records that the update which wrote version `behind` had read version `seen`, so `behind` must directly follow
+   * `seen`.
+   */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -228,7 +233,10 @@ export class RegisterChecker {
     return null;
   }
 
-  /** Gives a newly observed version a block. A CAS is also chained directly after its expected version. */
+  /**
+   * Starts a new block (chain of versions) for a version observed for the first time. A version written by a CAS
+   * is also chained directly after the one the CAS expected.
+   */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.block !== 0) return null;
     cluster.block = ++this.blockCount;
@@ -264,7 +272,8 @@ export class RegisterChecker {
     if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // Retire the version, or its next reader would be reported as reading an unwritten value.
+        // Record the version as overwritten (retired); otherwise its next reader would be reported as reading a
+        // value that was never written.
         const proof = supersededBy(newer);
         const fOp = event.operation;
         const retiredVersion = {
@@ -305,7 +314,6 @@ export class RegisterChecker {
     return this.clusters.shown(version, this.retired);
   }
 
-  /** Makes `version` the initial value of the current epoch. */
   private setInitial(version: VersionId): Cluster {
     const cluster = initialCluster(version, ++this.blockCount);
     this.initial = version;
@@ -332,7 +340,6 @@ export class RegisterChecker {
     this.epoch++;
   }
 
-  /** Retires the versions that can no longer be returned without a violation. */
   private sweep(index: number): void {
     // Every operation that completes from now on was invoked at or after `horizon`.
     let horizon = index + 1;
@@ -374,7 +381,10 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /** Retires the members of a chain that have a successor which completed before `horizon`. */
+  /**
+   * Discards (retires) the versions at the start of a chain that are known to have been overwritten before event
+   * `horizon`.
+   */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

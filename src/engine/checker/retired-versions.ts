@@ -8,7 +8,10 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /** The checker's epoch at retirement. Each reset starts a new epoch and voids earlier proofs. */
+  /**
+   * The checker's epoch when the version was retired. The checker resets after each violation, which starts a new
+   * epoch and voids earlier proofs.
+   */
   readonly epoch: number;
   readonly failed: boolean;
   /** The next version in the update chain, or null. */
@@ -41,7 +44,10 @@ export const LONG_AGO = -1;
 const ROW = 128;
 const ROWS = 4;
 
-/** Proof that the first observer of this cluster saw a version newer than all earlier ones. */
+/**
+ * Builds the proof that an older version is obsolete from a newer version and the first operation that observed
+ * the newer one.
+ */
 export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newer: version,
@@ -50,9 +56,12 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /** The row being filled, in retirement order. Inserts far outnumber lookups, so a list beats a map. */
+  /**
+   * The batch of retired versions being filled, in retirement order. Inserts far outnumber lookups, so a list
+   * beats a map.
+   */
   private currentRow: RetiredVersion[] = [];
-  /** Full rows are immutable, so clones share them. */
+  /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
   /** Each client's highest version whose proof was discarded. Copy-on-write. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();

@@ -14,9 +14,11 @@ export interface Floor {
   readonly beside: Floor | undefined;
 }
 
-/** Order of one version relative to another. `values` and `versions` both mean older, and name the evidence. */
+/**
+ * Order of one version relative to another. `values` means older according to the clients' replies; `versions`
+ * means older according to the servers' version order.
+ */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
-/** Compares version `a` with version `b`. */
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
 
 export const SESSION_GUARANTEES = [
@@ -26,7 +28,6 @@ export const SESSION_GUARANTEES = [
   'writes-follow-reads',
 ] as const satisfies readonly Guarantee[];
 
-/** State of one guarantee for one session: its lower bounds and the results of its reads so far. */
 export class GuaranteeState {
   checked = 0;
   undecided = 0;

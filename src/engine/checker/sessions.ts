@@ -6,8 +6,8 @@
  * - monotonic writes, if the session has read a write w whose author had earlier written a newer k
  * - writes follow reads, if w's author had earlier read a newer k
  *
- * The last two track a prefix of every other session's accesses (a version vector), which costs readers x
- * accesses. They are checked for the first 32 clients (phones come first) and are unknown for the rest.
+ * The last two need a version vector per session and cost O(readers x accesses), so they are checked only for the
+ * first 32 clients (which include those the user controls) and are unknown for the rest.
  *
  * "Older" comes from update ancestry, or else from the servers' version order (basis "versions"); without either
  * the read is undecided. Concurrent versions are not older.
@@ -36,7 +36,6 @@ export class SessionChecker {
   private sessions: SessionState[] = [];
   /** Copy-on-write flags: true if a session's state is not shared with a clone. */
   private own: boolean[] = [];
-  /** Key numbers, assigned in order of first reply. */
   private keys = new ByKey<number>();
   private keyCount = 0;
   /** For each write, the length of its session's access log when the write was invoked. */
@@ -66,17 +65,14 @@ export class SessionChecker {
     return broken;
   }
 
-  /** Records the invocation of a write. */
   recordInvocation({ id, client }: OperationRecord): void {
     this.origins.set(id, this.at(client)?.accesses.length ?? 0);
   }
 
-  /** All violations found so far, in order. */
   get violations(): readonly SessionViolation[] {
     return this.found.toArray();
   }
 
-  /** The last `count` violations, in order. */
   latest(count: number): readonly SessionViolation[] {
     const from = Math.max(0, this.found.length - count);
     return Array.from({ length: this.found.length - from }, (_, i) => this.found.at(from + i)!);
@@ -91,7 +87,10 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** Pass the cloned run's `order`; the current one refers to the original run. */
+  /**
+   * When cloning a simulation, pass the clone's `order` function, because this checker's own still reads the
+   * original simulation.
+   */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

@@ -19,7 +19,6 @@ export interface Staleness {
 type Lookup = (id: OperationId) => OperationRecord | undefined;
 
 export class StalenessMeter {
-  /** Acknowledged writes per key, in completion order. */
   private writes = new ByKey<ChunkedList<OperationRecord>>();
 
   /** Returns the staleness of a successful read or declined update, and null for any other event. */

@@ -1,4 +1,3 @@
-/** Recorded transactions as lists of read, write and append steps. */
 import type { RecordedOperation } from '../history/recorded.ts';
 
 /** One step of a transaction: `r` reads, `w` writes a register, `append` appends to a list. */
@@ -10,7 +9,6 @@ export interface MicroOperation {
 }
 
 export interface RecordedTransaction {
-  /** Index among the history's operations. */
   readonly at: number;
   readonly process: number | string;
   /** `info` means that the outcome and the read results are unknown. */

@@ -1,4 +1,3 @@
-/** Checks recorded transactions for strict serializability and finds the strongest level that holds. */
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import type { Judgement, Witness } from './judgement.ts';
@@ -27,7 +26,7 @@ export interface IsolationJudgement extends Judgement {
   readonly isUnproven?: true;
 }
 
-/** Limits (operations, search steps) for locating the first violating event. */
+/** Limits on the effort to locate the first violating event: the history's number of operations, and search steps. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** Search budget for a weaker isolation level: steps per transaction, plus a base amount. */
@@ -88,7 +87,10 @@ export function judgeIsolation(
   return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
 }
 
-/** The strongest level, from `most` down, for which some write order exists. Registers do not reveal theirs. */
+/**
+ * The strongest isolation level, from `most` down, that some order of the writes satisfies. This needs a search,
+ * because register reads do not reveal the write order.
+ */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,
@@ -136,7 +138,6 @@ const witnessOf = ({ operations, edges }: Anomaly): Witness => ({
   fine: [],
 });
 
-/** Binary search for the first index at which the monotonic predicate `holds` is true. */
 function firstOf(length: number, holds: (at: number) => boolean): number {
   let [before, at] = [-1, length - 1];
   while (at - before > 1) {

@@ -1,4 +1,3 @@
-/** Verdict and evidence types. They hold kinds and parameters only; the text is in i18n/. */
 import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts';
 
 /** `unknown` is a verdict of its own and must never be displayed as a pass. */
@@ -6,7 +5,6 @@ export type Verdict = 'ok' | 'violated' | 'unknown';
 
 export type EdgeWhy = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
 
-/** Proof that a history is not linearizable. */
 export interface Violation {
   readonly model: 'linearizability';
   /**
@@ -21,7 +19,6 @@ export interface Violation {
   /** Index of the history event at which the violation became certain. */
   readonly at: number;
   readonly time: number;
-  /** The operation whose completion revealed the violation. */
   readonly blame: OperationId;
   /** A small set of operations that proves the violation. */
   readonly operations: readonly OperationId[];
@@ -35,11 +32,9 @@ export interface Violation {
   readonly basis: 'values' | 'versions' | 'state';
 }
 
-/** The session guarantees (sessions.ts). */
 export type Guarantee =
   'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
 
-/** A read that returned a version older than a session guarantee allows. */
 export interface SessionViolation {
   readonly guarantee: Guarantee;
   readonly client: ClientId;
@@ -48,7 +43,6 @@ export interface SessionViolation {
   /** Index and time of the history event that revealed the violation. */
   readonly at: number;
   readonly time: Micros;
-  /** The offending read, update or declined update. */
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
@@ -67,11 +61,10 @@ export type SessionStatus = Readonly<
     Guarantee,
     {
       readonly verdict: Verdict;
-      /** Counts of reads that had a bound to check, and of the undecided and violating ones among them. */
+      /** Number of reads that the guarantee constrained, and how many of those were undecided or violated it. */
       readonly checked: number;
       readonly undecided: number;
       readonly violations: number;
-      /** The first violation, or null. */
       readonly first: SessionViolation | null;
     }
   >

@@ -46,7 +46,6 @@ export interface Block {
   sVersion: VersionId;
 }
 
-/** Creates the cluster of an initial version, alone in `block`. */
 export const initialCluster = (version: VersionId, block: number): Cluster => ({
   version,
   call: BEFORE,
@@ -85,12 +84,14 @@ export function unseen(
   };
 }
 
-/** True if each block must precede the other. */
 export function contradict(u: Block, v: Block): boolean {
   return u.f < v.s && v.f < u.s;
 }
 
-/** Extends a cluster or block with an operation invoked at `call`. Returns true if `s` increased. */
+/**
+ * Adds an operation invoked at `call` to a cluster or block. Returns true if that raised `s`, the latest
+ * invocation.
+ */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.s) return false;
   zone.s = call;
@@ -98,7 +99,6 @@ export function widen(zone: Cluster | Block, call: number, op: OperationId): boo
   return true;
 }
 
-/** Creates a block that contains only `cluster`. */
 export function singletonBlock(id: number, cluster: Cluster): Block {
   return {
     id,
@@ -113,7 +113,6 @@ export function singletonBlock(id: number, cluster: Cluster): Block {
   };
 }
 
-/** Appends block `behind` to block `front`. */
 export function joinBlocks(front: Block, behind: Block): void {
   if (behind.f < front.f) {
     front.f = behind.f;

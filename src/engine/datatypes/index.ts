@@ -1,4 +1,3 @@
-/** Registry of all data types. */
 import { account } from './account/record.ts';
 import { board } from './board/record.ts';
 import { clearing } from './clearing/record.ts';
@@ -7,14 +6,14 @@ import { rights, shares } from './counter/shares.ts';
 import { flow, orders, payments, saga, terminal, twoPhase } from './flow/record.ts';
 import { ledgerWith } from './ledger/record.ts';
 import { set } from './set/record.ts';
-import { text } from './text/record.ts';
+import { textKind } from './text/record.ts';
 import { wallet } from './wallet/record.ts';
 
 export const KINDS = {
   wallet,
   counter,
   set,
-  text,
+  text: textKind,
   shares,
   board,
   account,

@@ -1,7 +1,3 @@
-/**
- * The interface between a data type and the engine. Protocols treat a key's content as opaque and call its `Kind`
- * to apply changes.
- */
 import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../model.ts';
 import type {
   Change,
@@ -16,7 +12,6 @@ import type {
 } from '../model.ts';
 import type { FlowTable } from './flow/table.ts';
 
-/** How the UI displays a value that is more than a number. */
 export type DisplayValue =
   /** A list of user-supplied strings or numbers. */
   | { readonly as: 'list'; readonly items: readonly string[] }
@@ -29,7 +24,6 @@ export type DisplayValue =
   /** A text, split into at least one line. */
   | { readonly as: 'lines'; readonly items: readonly string[] };
 
-/** An action that a client's phone offers for a key, and its input fields. */
 export interface ActionSpec {
   readonly name: string;
   /** In the order in which the user fills them in. */
@@ -42,31 +36,33 @@ export interface ActField {
   readonly is: 'text' | 'place' | 'count' | 'key';
 }
 
-/** The context in which a change is applied. */
 export interface ChangeContext {
-  /** The author, which has seen all its own earlier changes. Under a replicated log, each term is an author. */
+  /**
+   * The replica making the change, which has seen all its own earlier changes. Under a replicated log, each
+   * leader's term counts as one replica.
+   */
   readonly replica: ReplicaId;
   /** Number of replicas. Absent under a replicated log, which acts for all of them. */
   readonly copies?: number;
-  /** The operation id of the change. */
   readonly id?: OperationId;
   /** The requesting client and the content it last saw for this key, if known. */
   readonly client?: ClientId;
   readonly shown?: Content;
   /** The replica's clock. Absent under a replicated log. */
   readonly now?: Micros;
-  /** With `needsOthers`: each other replica's known content, or null. Absent under a replicated log. */
+  /**
+   * If the data type sets `needsOthers`: each other replica's content as known here, or null. Absent under a
+   * replicated log.
+   */
   readonly others?: readonly (Content | null)[];
 }
 
-/** A replica, the number of replicas, and the peers it can currently reach. */
 export interface ReachablePeers {
   readonly replica: ReplicaId;
   readonly copies: number;
   readonly heard: readonly ReplicaId[];
 }
 
-/** The scenario's options for a group of keys that affect their data type. */
 export interface KindOptions {
   readonly join?: string;
   readonly limit?: number | 'share';
@@ -74,7 +70,6 @@ export interface KindOptions {
   readonly flow?: FlowTable;
 }
 
-/** Describes a mode switch at one replica. */
 export interface ModeSwitchContext {
   readonly replica: ReplicaId;
   readonly copies: number;
@@ -84,7 +79,6 @@ export interface ModeSwitchContext {
   readonly to: 'log' | 'versions';
 }
 
-/** A change that a client requested, with its outcome and its start and end times. */
 export interface RequestedChange {
   readonly id: OperationId;
   readonly change: Change;
@@ -93,20 +87,20 @@ export interface RequestedChange {
   readonly to: Micros;
 }
 
-/** A request to another service. The result comes back to the key as the action `returned`. */
+/** A request to another service. The result is delivered to the calling key as an action named `returned`. */
 export interface Call {
   /** Idempotency key: the same for every caller and retry. */
   readonly id: OperationId;
   readonly service: string;
   readonly key: Key;
   readonly change: Change;
-  /** The flow stage that makes the call. Timeout and backoff restart in the next stage. */
+  /** The stage of the multi-step payment that makes the call. Timeout and backoff restart in the next stage. */
   readonly stage: string;
   /** Backoff between attempts; the last pause repeats. */
   readonly pauses: readonly Micros[];
   /** Do not try the nearest replica first, because it has not been answering. */
   readonly elsewhere?: boolean;
-  /** Timeout after which the key is notified that the call went unanswered. */
+  /** Timeout after which the calling key is told that the call went unanswered. */
   readonly patience?: Micros;
 }
 
@@ -114,13 +108,11 @@ export interface Call {
 export const stepId = (payment: OperationId, step: number): OperationId =>
   operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
 
-/** The service that holds the account at `address`. */
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
 
-/** `ok`, or the reason why a change was refused. */
 export type ChangeResult = 'ok' | 'insufficient' | 'returned' | 'overload' | 'partition-limit';
 
-/** A system limit that blocked a change. This counts as a failure, not as an answer about the data. */
+/** A limit that blocked a change. The request counts as failed, unlike one that is declined for insufficient funds. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -134,24 +126,32 @@ export interface Kind {
   readonly name: string;
   /** Actions that clients may request; absent means pay and add. Append only: share links use the indices. */
   readonly acts?: readonly ActionSpec[];
-  /** For a type without `acts` that records every change: the only requests allowed. Overwriting is not. */
+  /**
+   * For a data type that has no `acts` and records every change: the only requests allowed. A plain write is not
+   * allowed.
+   */
   readonly only?: readonly ('pay' | 'add')[];
-  /** Returns overrides for this type under the given options. */
+  /** Returns the members of this data type to override, given the scenario's options. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** For merging types: set if refusals depend on what other replicas have confirmed. */
+  /** For data types that merge (CRDTs): set if refusing a change depends on what other replicas have confirmed. */
   readonly needsOthers?: true;
-  /** For merging types: a background change that each replica makes once a second; null for none. */
+  /**
+   * For data types that merge (CRDTs): a background change that each replica makes once a second. Returns null for
+   * no change.
+   */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
-  /** Changes wait for the action `batch`, which the log issues periodically. `first` is the oldest waiting. */
+  /**
+   * If set, changes stay queued until the replicated log issues a `batch` action, once per `every`. `first`
+   * returns the oldest queued change.
+   */
   readonly batches?: {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
   };
-  /** For a type that calls other services: the flow table it executes. */
+  /** For a data type that calls other services: the state machine of its multi-step payment. */
   readonly flow?: FlowTable;
-  /** The actions that a flow may call. */
+  /** The actions that another service's multi-step payment may call on this data type. */
   readonly serves?: readonly string[];
-  /** Builds a key's initial content from the number in the scenario. */
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
@@ -163,15 +163,18 @@ export interface Kind {
    */
   readonly join?: (a: Content, b: Content) => Content;
   /**
-   * For merging types: converts a replica's content at a mode switch, even if never changed. If absent, changed
-   * content carries over as it is.
+   * For data types that merge (CRDTs): converts a replica's content when the consistency mode switches, even if
+   * the key was never changed. If absent, changed content carries over as it is.
    */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
   /** Variant that keeps concurrent versions as siblings until the next write. */
   readonly siblings?: Siblings;
   /** Variant in which the greater of two numbers wins. */
   readonly greatest?: Siblings;
-  /** For merging types: a write is sent as an `add` of its value, which merges with the current content. */
+  /**
+   * For data types that merge (CRDTs): a write is sent as an `add` of its value, which merges with the current
+   * content.
+   */
   readonly mergesWrites?: true;
   /** Number of acknowledged changes provably missing from a replica whose initial content was `first`. */
   readonly missing?: (
@@ -180,11 +183,14 @@ export interface Kind {
     first: Content,
   ) => number;
   /**
-   * For a type that records each change's result: that result, or null while undecided. Such changes may arrive
-   * twice, late or after their undo. These types require a replicated log.
+   * For a data type that records each change's result: that result, or null while undecided. Such a type tolerates
+   * changes that arrive twice, late or after their undo, and requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** A change that prevents the unseen operation `id` from applying later; null if `id` is already known. */
+  /**
+   * Returns a change that cancels operation `id` in advance, in case it arrives later; null if it has already
+   * arrived.
+   */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /** The change to record instead when the service is overloaded; null if `change` is never declined. */
   readonly decline?: (change: Change) => Change | null;
@@ -206,7 +212,6 @@ export interface Kind {
 /** Uniquely identifies a change: its replica and that replica's sequence number. */
 export type ChangeTag = readonly [replica: ReplicaId, count: number];
 
-/** A total order on tags, the same on every replica. */
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
@@ -218,7 +223,6 @@ export const countOf = (counts: Counts, replica: ReplicaId): number =>
 
 export const sumOf = (counts: Counts): number => counts.reduce((sum, [, count]) => sum + count, 0);
 
-/** Combines two count maps per replica with `combine`. */
 export function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
   const counts = new Map(a);
   for (const [replica, count] of b) counts.set(replica, combine(counts.get(replica) ?? 0, count));
@@ -237,7 +241,6 @@ export function takenBy(change: Change): number {
   return change.kind === 'pay' ? change.amount : Math.max(0, -change.amount);
 }
 
-/** The fields of `change` if it is the action `name`, otherwise null. */
 export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 

@@ -12,14 +12,15 @@ import type { LogEvent, Happening, LogPolicy } from './happenings.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
 
-/** Maximum number of lines in the log. */
 export const EVENT_LOG_LINES = 600;
-/** A repeat folds into its line only if it comes within this time of the previous occurrence. */
+/** A repeated event is added to the count of an existing log line only within this time of its previous occurrence. */
 const FOLD_WITHIN: Micros = 3_000_000;
-/** Number of recent lines, per service, that are searched for one to fold into. */
 const FOLD_REACH = 16;
 
-/** Upper bound on the number of event kinds, used to pack a slot and a kind into one number. */
+/**
+ * Upper bound on the number of event kinds, used to pack a replica's index (slot) and an event kind into one
+ * number.
+ */
 const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
@@ -37,7 +38,7 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** For each operation named, its id if the user issued it, else 0. Empty if the user issued none. */
+  /** For each operation that the line mentions: its id if the user issued it, else 0. Empty if the user issued none. */
   readonly hands: readonly OperationId[];
   /** The latest occurrence, and the history's event count at that time. */
   happening: Happening;
@@ -61,7 +62,10 @@ export class EventLog implements Observer {
   private readonly world: World;
   private attached: Attached | null = null;
   private entries: Entry[] = [];
-  /** Each entry's kind and slot packed into one number, for a fast scan on every event. */
+  /**
+   * Each entry's event kind and replica (slot), packed into one number so that the search for a repeat on every
+   * event is fast.
+   */
   private topics: number[] = [];
   private begun = 0;
   /** Ownership token for copy-on-write entries. Replaced on every clone. */
@@ -70,7 +74,10 @@ export class EventLog implements Observer {
   private violations = 0;
   private lostWrites = 0;
   private reunitedAt: Micros | null = null;
-  /** Id of the message that the user last dropped. It is logged as an intervention, not as a loss. */
+  /**
+   * Id of the message that the user last dropped, so that the drop is logged only as the user's action and not
+   * also as a network loss.
+   */
   private dropped = -1;
 
   constructor(world: World) {
@@ -86,7 +93,7 @@ export class EventLog implements Observer {
   clone(): EventLog {
     const copy = new EventLog(this.world);
     this.pen = {};
-    // Copy only the lines that can still be read.
+    // Copy only the newest entries; older ones are never shown.
     copy.entries = this.entries.slice(-EVENT_LOG_LINES);
     copy.topics = this.topics.slice(-EVENT_LOG_LINES);
     copy.begun = this.begun;
@@ -102,7 +109,7 @@ export class EventLog implements Observer {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // The kernel treats notes as opaque, but all of them come from protocols.
+    // The cast is safe: the kernel does not know the type of these events, but all of them come from protocols.
     this.add(now, slot, note as Happening);
   }
 
@@ -123,7 +130,8 @@ export class EventLog implements Observer {
   died({ id, death, messageClass, from, to, serves }: Flight): void {
     if (!death || id === this.dropped) return;
     const { why, fibre, at } = death;
-    // Background messages such as heartbeats share one line for all replicas.
+    // Losses of background messages such as heartbeats are tied to no replica, so that they merge into one log
+    // line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
     this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
     this.report(at);
@@ -160,7 +168,6 @@ export class EventLog implements Observer {
     this.report(now);
   }
 
-  /** Logs the violations, lost writes and convergence detected since the last call. */
   private report(now: Micros): void {
     const measurer = this.attached?.measurer;
     if (!measurer) return;
@@ -241,7 +248,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns the writable entry that this event folds into, or null if it needs a new line. */
+  /** Returns, ready for writing, the existing entry that this event repeats, or null if the event needs a new line. */
   private repeated(
     now: Micros,
     topic: number,
@@ -264,14 +271,16 @@ export class EventLog implements Observer {
     return null;
   }
 
-  /** False if an event needs its own line anyway: a new quorum round or a commit, absent generated traffic. */
+  /**
+   * Whether an event may merge into an earlier log line. Without generated traffic, each new quorum round and each
+   * commit gets its own line.
+   */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;
     if (kind === 'gathering') return happening.have > 1 || this.hasGeneratedTraffic;
     return kind !== 'committed' || this.hasGeneratedTraffic;
   }
 
-  /** True if the latest operation came from generated traffic instead of the user. */
   private get hasGeneratedTraffic(): boolean {
     const history = this.attached?.history;
     return history?.at(history.length - 1)?.byHand === false;

@@ -1,6 +1,6 @@
 /**
- * The events that the log can hold: protocol notes, kernel events, and checker and metric reports. They carry
- * kinds and parameters, not text. The union is closed, so a kind without a translation does not compile.
+ * The events that the log can hold: those reported by protocols, the kernel, the checkers and the metrics. They
+ * carry kinds and parameters, not text. The union is closed, so a kind without a translation does not compile.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
@@ -62,7 +62,6 @@ export const OTHER_HAPPENINGS = [
   'reunited',
 ] as const satisfies readonly (KernelFact | RunFinding)['kind'][];
 
-/** One immutable line of the event log: an event and its folded repeats. */
 export interface LogEvent {
   /** Line number since the start of the run. */
   readonly serial: number;
@@ -72,35 +71,38 @@ export interface LogEvent {
   readonly count: number;
   /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
   readonly slot: Slot;
-  /** The latest occurrence. */
   readonly happening: Happening;
-  /** The values in which the repeats differ: links, replicas of the service, or the acting replicas' slots. */
+  /**
+   * For a line that merges repeated events, the values in which they differ: link indices, replica indices within
+   * the service, or run-wide replica indices (slots).
+   */
   readonly all: readonly number[];
   /** The operations that the line mentions, in their state at the time. */
   readonly operations: readonly OperationRecord[];
 }
 
-/** The operation's record for `invoked` and `answered` events, otherwise undefined. */
 type OwnRecord = OperationRecord | undefined;
 
-/** How the log folds and describes one kind of event. */
 export interface LogPolicy<H = Happening> {
   /**
-   * Whether a repeat at the same replica folds into the previous line; absent means always. The user's operations
-   * never fold with those of generated traffic.
+   * Whether a repeat of the event at the same replica merges into the previous log line; absent means always. The
+   * user's operations never merge with generated traffic.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The operations that the line mentions. Id 0 (the initial version) mentions none. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** The values to collect in the line's `all` list across repeats. */
+  /** The values to collect in the log line's `all` list when repeats of the event merge into that line. */
   readonly lists?: (happening: H) => readonly number[];
-  /** Fold the same event at different replicas into one line. */
+  /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
-  /** Fold only events that happen at the same instant. */
+  /** Merge events into one log line only if they happen at the same instant. */
   readonly atOnce?: true;
 }
 
-/** Calls, checks and call results are logged under their parent operation. */
+/**
+ * Sub-operations (calls to other services, their results and status checks) are logged under the client operation
+ * that caused them.
+ */
 const id = (happening: { readonly id: OperationId }) => [parentOperation(happening.id)];
 const operation = (happening: { readonly operation: OperationId }) => [happening.operation];
 const version = (happening: { readonly version: VersionId }) => [happening.version];
@@ -123,7 +125,6 @@ const peer = (a: Peer, b: Peer): boolean => a.peer === b.peer;
 type Call = { readonly callee: string; readonly act: string };
 const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
 
-/** True if two operations have the same type, outcome and reason. */
 function alike(_a: unknown, _b: unknown, was: OwnRecord, is: OwnRecord): boolean {
   return was?.op.f === is?.op.f && was?.outcome === is?.outcome && was?.why === is?.why;
 }
@@ -205,10 +206,12 @@ const LOG_POLICIES: {
   reunited: { atOnce: true },
 };
 
-/** A policy with the index of its event kind. */
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/** Policies normalised to one object shape, as they are read for every event. Each gets only its own kind. */
+/**
+ * The log policies by event kind, normalised to one object shape because they are read for every event. Each
+ * policy is only called with events of its own kind.
+ */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

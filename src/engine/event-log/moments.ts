@@ -1,13 +1,13 @@
 /**
- * Records the times of protocol notes and leadership changes, for stepping through a run. The notes themselves are
- * not kept; a long run has millions.
+ * Records when protocols reported an event and when leadership changed, so that the user can step through a run.
+ * The events themselves are not kept; a long run has millions.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 
 export class Moments implements Observer {
-  /** Distinct times at which any replica made a note, ascending. */
+  /** Distinct times at which any replica reported a protocol event, ascending. */
   times = new ChunkedList<Micros>();
   /** Times at which a replica became leader or stepped down, ascending. */
   led: readonly Micros[] = [];

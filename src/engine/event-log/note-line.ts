@@ -1,11 +1,10 @@
-/** Converts a single protocol note to an event log line, for display on its own. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { logPolicyOf } from './happenings.ts';
 import type { LogEvent, Happening } from './happenings.ts';
 
-/** The operations that a note mentions; id 0 means none. */
+/** The operations that a protocol event mentions; id 0 means none. */
 export const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
   logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
 

@@ -21,7 +21,6 @@ export class ByKey<T> {
     keys.set(key, item);
   }
 
-  /** Clones the map, copying each item with `copied`. */
   clone(copied: (item: T) => T): ByKey<T> {
     const copy = new ByKey<T>();
     for (const [service, keys] of this.services) {

@@ -1,7 +1,7 @@
 /**
- * A copy-on-write map keyed by operation (or version) id, stored in tiles of a few clients by a few ordinals.
- * Clients advance at a similar pace, so recent operations share a few tiles, which stay in the CPU cache and are
- * the only ones copied after a clone.
+ * A copy-on-write map keyed by operation (or version) id. It is stored in tiles, each covering a few consecutive
+ * operations of a few clients. Clients advance at a similar pace, so recent operations share a few tiles, which
+ * stay in the CPU cache and are the only ones copied after a clone.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -20,7 +20,10 @@ const placeOf = (client: number, ordinal: number): number =>
   ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
 export class ByOperation<T> {
-  /** Tiles by client (offset by 1, because the initial value's client is -1), then by ordinal. */
+  /**
+   * Tiles indexed by client (offset by 1, because the initial value's client is -1), then by the client's
+   * operation count.
+   */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};
 
@@ -31,7 +34,6 @@ export class ByOperation<T> {
     return tile?.items[placeOf(client, ordinal)];
   }
 
-  /** All items of one client, in ordinal order. */
   ofClient(client: ClientId): T[] {
     const row = this.rows[(client + 1) >> CLIENT_BITS] ?? [];
     const isOwn = (item: T | undefined, place: number): item is T =>

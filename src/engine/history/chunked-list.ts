@@ -5,7 +5,6 @@
 const CHUNK_BITS = 8;
 const CHUNK = 1 << CHUNK_BITS;
 
-/** Read-only view of a `ChunkedList`. */
 export type Growing<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
 
 export class ChunkedList<T> {
@@ -14,7 +13,6 @@ export class ChunkedList<T> {
   private tail: T[] = [];
   private tailFrom = 0;
   private ownsTail = true;
-  /** The full chunks before the tail. */
   private readonly full: T[][] = [];
   /** For each full chunk, true if it is not shared and may be written in place. */
   private readonly owns: boolean[] = [];
@@ -36,7 +34,6 @@ export class ChunkedList<T> {
     return this.full[index >> CHUNK_BITS]?.[index & (CHUNK - 1)];
   }
 
-  /** Replaces an existing item. */
   set(index: number, item: T): void {
     if (index < 0 || index >= this.length) throw new RangeError(`no item ${index}`);
     this.whole = null;

@@ -23,12 +23,14 @@ export type RecordedModel =
   /** These guarantee only convergence, like Maelstrom's sets, broadcast and counters. */
   | 'eventual-set'
   | 'eventual-counter'
-  /** CRDTs and payments from a simulated run. They are not registers, so the online check skips them too. */
+  /**
+   * Histories of CRDTs and payments from a simulated run. They are not registers, so neither the offline nor the
+   * online check covers them.
+   */
   | 'unchecked'
   /** CRDTs, as earlier releases exported them. */
   | 'merging';
 
-/** One event of a recorded history. */
 export interface RecordedEvent {
   /** A process has at most one open operation, and its name is not reused after an `info`. */
   readonly process: number | string;
@@ -55,7 +57,6 @@ export interface RecordedHistory {
 
 type Table = Readonly<Record<string, unknown>>;
 
-/** Returns `value` if it is a non-array object, otherwise null. */
 export function tableOf(value: unknown): Table | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Table)
@@ -68,7 +69,6 @@ export function firstUnder(init: unknown, key: string | null): unknown {
   return table ? (table[key!] ?? null) : init;
 }
 
-/** An operation, made by pairing its invocation and completion events. */
 export interface RecordedOperation {
   /** Index among the history's operations, in invocation order. */
   readonly index: number;
@@ -116,7 +116,6 @@ export function operationsOf(events: readonly RecordedEvent[]): RecordedOperatio
   return operations;
 }
 
-/** Groups events or operations by key, preserving their order. */
 export function byKey<Item extends { readonly key: string | null }>(
   items: readonly Item[],
 ): Map<string | null, Item[]> {

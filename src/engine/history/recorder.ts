@@ -8,7 +8,6 @@ import { ByOperation } from './by-operation.ts';
 import { ChunkedList } from './chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from './history.ts';
 
-/** The fields of an operation record that are known at invocation. */
 export type OperationInvocation = Omit<
   OperationRecord,
   'invokedIndex' | 'outcome' | 'finishedIndex' | 'finishedAt'
@@ -19,9 +18,7 @@ export type HistoryListener = (event: HistoryEvent, record: OperationRecord) => 
 export class History {
   private operations = new ChunkedList<OperationRecord>();
   private positions = new ByOperation<number>();
-  /** Positions of the few operations that interventions issued. */
   private manualPositions: readonly number[] = [];
-  /** The distinct clients for which interventions have issued operations. */
   private manualClients: readonly ClientId[] = [];
   private eventCount = 0;
   private readonly listeners: HistoryListener[] = [];
@@ -31,17 +28,14 @@ export class History {
     return this.operations.items;
   }
 
-  /** The operations that interventions issued, in invocation order. */
   get hands(): readonly OperationRecord[] {
     return this.manualPositions.map((position) => this.operations.at(position)!);
   }
 
-  /** One client's operations, in invocation order. */
   ofClient(client: ClientId): readonly OperationRecord[] {
     return this.positions.ofClient(client).map((position) => this.operations.at(position)!);
   }
 
-  /** Number of operations invoked. */
   get length(): number {
     return this.operations.length;
   }
@@ -50,7 +44,6 @@ export class History {
     return this.operations.at(position);
   }
 
-  /** An operation's index for `at`; undefined if it was never invoked. */
   positionOf(id: OperationId): number | undefined {
     return this.positions.get(id);
   }
@@ -185,7 +178,6 @@ function eventOf(
   };
 }
 
-/** Converts an operation's invocation to a checker event. */
 export function invokeEvent(record: OperationRecord): HistoryEvent {
   const { op } = record;
   const event = eventOf(record, record.invokedIndex, record.invokedAt, 'invoke');
@@ -194,7 +186,6 @@ export function invokeEvent(record: OperationRecord): HistoryEvent {
   return event;
 }
 
-/** Converts an operation's completion to a checker event. */
 export function completionEvent(record: OperationRecord): HistoryEvent {
   const { op, outcome } = record;
   const seen = record.seen?.id;
@@ -230,7 +221,6 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
   }
 }
 
-/** Rebuilds from the records the event sequence that the online checkers received. */
 export function eventsOf(records: readonly OperationRecord[]): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const record of records) {

@@ -1,7 +1,7 @@
 /**
- * Calls from a replica to another service, made as a client would. The target depends only on the attempt number.
- * Random delays and losses depend only on the parent operation, step and attempt, not on the caller or the reason
- * for a retry, so every mode sees the same network behaviour.
+ * Calls from a replica to another service, made as a client would. The replica called depends only on the attempt
+ * number. Random delays and losses depend only on the client operation, call and attempt, so that every
+ * consistency mode sees the same network behaviour.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';

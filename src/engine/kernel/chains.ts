@@ -1,17 +1,21 @@
 /**
- * Causal chains of messages. The kernel passes each input's cause on to its effects in order to key random draws;
- * the same numbers identify the step that sent a message and the start of its chain, with no extra storage.
+ * Traces which message led to which. To key random draws, each message already carries the cause of the input that
+ * produced it. Those numbers also identify the replica step that sent it and the start of its causal chain, so
+ * nothing extra is stored.
  */
 import type { OperationId } from '../model.ts';
 import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** Names a step by its position in its causal chain. The name is unique within a run. */
+/**
+ * Builds an id for a replica's step (its handling of one input) from its position in its causal chain. The id is
+ * unique within a run.
+ */
 const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
-/** The name of the step that sent this message. */
+/** The id of the replica step that sent this message. */
 export function madeBy(flight: Flight): string {
   // Every `Flight` that the kernel creates is a `Transit`.
   const { from, reason } = flight as Transit;
@@ -19,7 +23,7 @@ export function madeBy(flight: Flight): string {
   return nameOfStep(from, cause, depth, index);
 }
 
-/** The name of the step that handles this message's delivery or rejection. */
+/** The id of the replica step that handles this message's delivery or rejection. */
 export function followedBy(flight: Flight): string {
   const { from, to, cause, depth, index, classIndex, fate } = flight as Transit;
   const own = fate === 'died' ? index : mixHash(mixHash(index, from), classIndex);
@@ -34,7 +38,10 @@ export type ChainOrigin =
 
 const BOOT = 'boot';
 
-/** Decodes a message's `cause`, trying each name in `timers` at each of `slots` replicas. */
+/**
+ * Finds the client attempt, timer or boot behind a message's `cause`. Timer causes are hashed, so it tries each
+ * name in `timers` on each of the `slots` replicas.
+ */
 export function beginningOf(
   cause: number,
   timers: readonly string[],

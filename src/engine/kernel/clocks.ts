@@ -1,4 +1,3 @@
-/** Host clocks, with skew and drift. */
 import { unboxed, SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';

@@ -1,4 +1,3 @@
-/** State shared by all parts of the kernel: time, event queue, random draws, trace and observers. */
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
 import { observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
@@ -30,7 +29,6 @@ export class Core {
   readonly queue: EventQueue;
   readonly trace: Trace;
   now: Micros = 0;
-  /** Number of events and interventions processed. */
   processed = 0;
 
   constructor(draws: KeyedRandom, observers: readonly Observer[], trace: Trace, original?: Core) {
@@ -48,13 +46,11 @@ export class Core {
     this.queue.push(at, (named << KIND_BITS) | kind);
   }
 
-  /** Counts an event and starts its trace entry. */
   traced(kind: number, entity: number): void {
     this.processed++;
     this.trace.event(this.now, kind, entity);
   }
 
-  /** Counts and traces the delivery or loss of a message. */
   ended(kind: number, transit: Transit, numbers: readonly number[] | null): void {
     this.processed++;
     this.trace.message(this.now, kind, transit, numbers);

@@ -1,4 +1,3 @@
-/** Latency distributions: each maps one uniform draw to whole microseconds. */
 import type { Micros } from '../model.ts';
 import { uniformInteger } from './random.ts';
 import { ln, power } from './exact-math.ts';
@@ -21,7 +20,7 @@ const DELAY_MAX: Micros = 3_600_000_000;
 const whole = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
 
 /** Maps a uniform draw in [0, 1) to a delay. Monotonic in `draw` (within each part of a mixture). */
-export function sample(delay: Delay, draw: number): Micros {
+export function sampleDelay(delay: Delay, draw: number): Micros {
   return delay.kind === 'uniform'
     ? uniformInteger(delay.min, delay.max, draw)
     : sampleOther(delay, draw);
@@ -48,13 +47,13 @@ function sampleMixture(
 ): Micros {
   let left = draw * parts.reduce((sum, part) => sum + part.weight, 0);
   for (const { weight, of } of parts) {
-    if (left < weight) return sample(of, left / weight);
+    if (left < weight) return sampleDelay(of, left / weight);
     left -= weight;
   }
   // Rounding can leave the draw just past the last part.
   const last = parts.at(-1);
   if (!last) throw new Error('a mixture has no parts');
-  return sample(last.of, 1 - 2 ** -32);
+  return sampleDelay(last.of, 1 - 2 ** -32);
 }
 
 /** The delay used for routing: the mean, or the median if the mean is infinite. */

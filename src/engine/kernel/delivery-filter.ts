@@ -1,6 +1,6 @@
 /**
- * Filters messages on arrival at a replica: a blocked host pair drops them, and a held pair or a paused host
- * queues them in arrival order. Without such faults this costs two checks.
+ * Filters messages on arrival at a replica. It drops those between blocked hosts, and queues in arrival order
+ * those between hosts whose traffic is held, or for a paused host. Without such faults this costs two checks.
  *
  * Simplification: a paused host has one buffer of `BACKLOG_MAX` messages instead of one per connection, and drops
  * messages when it is full.
@@ -28,9 +28,8 @@ export class DeliveryFilter {
   readonly pairs: Pairs;
   private readonly core: Core;
   private readonly transport: Transport;
-  /** Messages between held host pairs, in arrival order. */
+  /** Messages queued by a `hold` fault between two hosts, in arrival order. */
   private held: Transit[];
-  /** The backlog of each paused host. */
   private readonly backlogs: (Transit | DueTimer)[][];
 
   constructor(core: Core, transport: Transport, hosts: number, original?: DeliveryFilter) {
@@ -63,7 +62,6 @@ export class DeliveryFilter {
     return false;
   }
 
-  /** Queues a timer that expired on a paused host. */
   defer(due: DueTimer, host: number): void {
     this.backlogs[host]!.push(due);
   }
@@ -76,7 +74,7 @@ export class DeliveryFilter {
     return free;
   }
 
-  /** Removes a waiting message that an intervention has taken over. */
+  /** Removes a message from the waiting lists, because the user has dropped or held it individually. */
   withdraw(transit: Transit): void {
     for (const list of [this.held, ...this.backlogs]) {
       const place = list.indexOf(transit);
@@ -84,17 +82,14 @@ export class DeliveryFilter {
     }
   }
 
-  /** Removes and returns a host's backlog. */
   drain(host: number): Backlog {
     return this.backlogs[host]!.splice(0);
   }
 
-  /** Number of messages waiting for a host to resume. */
   waitingAt(host: number): number {
     return this.backlogs[host]!.reduce((n, item) => n + (item instanceof Transit ? 1 : 0), 0);
   }
 
-  /** All messages waiting because of a hold or a pause. */
   get waiting(): readonly Transit[] {
     const queued = this.backlogs.flatMap((backlog) =>
       backlog.filter((item): item is Transit => item instanceof Transit),

@@ -1,10 +1,10 @@
 /**
- * A host's disk, with group commit. One sync runs at a time and covers everything appended before it began.
- * Records that nothing waits for (a periodic commit log) request a sync only after their replica's interval.
- * Simplification: an earlier sync for another reason includes them too.
+ * A host's disk, with group commit. One sync runs at a time and covers everything appended before it began. With a
+ * periodic commit log, records request a sync only after the replica's sync interval. Simplification: any sync
+ * that happens sooner includes them too.
  */
 import type { Micros } from '../model.ts';
-import { sample } from './delay.ts';
+import { sampleDelay } from './delay.ts';
 import type { Delay } from './delay.ts';
 import { purpose } from './random.ts';
 import type { KeyedRandom } from './random.ts';
@@ -37,7 +37,7 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // A running slow sync must finish even if the disk is no longer slow.
+    // Check for a running sync first: it must take its full time even if the slow-disk fault has since ended.
     if (this.endsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);
@@ -59,7 +59,7 @@ export class Disk {
 
   private duration(draws: KeyedRandom): Micros {
     if (this.delay === null) return 0;
-    return sample(this.delay, draws.uniform(DISK, this.host, 0, 0, 0, this.syncs++, 0));
+    return sampleDelay(this.delay, draws.uniform(DISK, this.host, 0, 0, 0, this.syncs++, 0));
   }
 
   crash(): void {

@@ -1,6 +1,6 @@
 /**
- * Collects the effects of one replica step. Timers and log appends apply at once; messages, replies and notes are
- * released after the step returns, so observers never see a replica mid-step.
+ * Collects the effects of one replica step. Timers and log appends apply at once; messages, replies and protocol
+ * events (notes) are released after the step returns, so observers never see a replica mid-step.
  */
 import type {
   MessageClass,
@@ -20,15 +20,16 @@ import type { Reason } from './transit.ts';
 
 export type Note = ProtocolTypes['Note'];
 
-/** The host services that a replica uses during a step. */
 export interface HostPort {
   arm(replica: Replica, name: string, min: Micros, max: Micros, reason: Reason): void;
   cancel(replica: Replica, name: string): void;
-  /** True if the replica's disk currently syncs instantly. */
   syncsAtOnce(replica: Replica): boolean;
 }
 
-/** Ordinal offset that distinguishes messages sent after a disk sync from those sent before it. */
+/**
+ * Added to the sequence numbers of messages sent after a disk sync, to distinguish them from those that the same
+ * step sent before it.
+ */
 const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
@@ -38,12 +39,11 @@ export class Effects implements Out<ProtocolTypes> {
   private readonly host: HostPort;
   /** Undefined if this engine build does not support calls between services. */
   private readonly calls: Calls | undefined;
-  /** True if any observer listens for protocol notes. */
   private readonly noted: boolean;
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** Bit mask of the slots (modulo 16) that this step has sent to. */
+  /** Bit mask of the replicas (index modulo 16) that this step has sent messages to. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -109,7 +109,7 @@ export class Effects implements Out<ProtocolTypes> {
     this.list[this.count++] = transit;
   }
 
-  /** Marks `slot` as sent to. Returns false if this is certainly the step's first message to it. */
+  /** Records a send to replica `slot`. Returns false if this is certainly the step's first message to that replica. */
   private mark(slot: number): boolean {
     const before = this.written;
     this.written |= 1 << (slot & 15);

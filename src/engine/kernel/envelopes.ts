@@ -1,4 +1,3 @@
-/** Constructors for messages in transit: protocol messages, requests and replies. */
 import { parentOperation } from '../model.ts';
 import type {
   MessageClass,
@@ -14,7 +13,6 @@ import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 import type { Reason } from './transit.ts';
 
-/** The payload of a reply to a request. */
 export interface ReplyMessage {
   readonly id: OperationId;
   readonly reply: Reply;
@@ -22,7 +20,7 @@ export interface ReplyMessage {
 
 const NO_VERSIONS: readonly number[] = [];
 
-/** Builds a protocol message. `ordinal` distinguishes messages with the same reason, receiver and class. */
+/** Builds a protocol message. `ordinal` distinguishes messages with the same cause, receiver and class. */
 export function messageTo(
   to: ReplicaId,
   replica: Replica,
@@ -73,7 +71,6 @@ export function requestTo(
   );
 }
 
-/** Builds a reply to a client or to a calling replica. */
 export function answerTo(
   to: Endpoint,
   replica: Replica,
@@ -96,7 +93,6 @@ export function answerTo(
   );
 }
 
-/** True for requests and replies, as opposed to protocol messages. */
 export const isClientLeg = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 

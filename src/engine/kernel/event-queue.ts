@@ -72,7 +72,6 @@ export class EventQueue {
     return copy;
   }
 
-  /** Fills the hole at the root with the last event. */
   private fill(): void {
     this.vacant = false;
     const last = --this.end;
@@ -81,7 +80,6 @@ export class EventQueue {
     if (last > ROOT) this.sink(key, this.values[last]!);
   }
 
-  /** Sifts the event down from the hole at the root. */
   private sink(key: number, value: number): void {
     const { keys, values, end } = this;
     let hole = ROOT;
@@ -102,7 +100,6 @@ export class EventQueue {
     values[hole] = value;
   }
 
-  /** Appends the event and sifts it up. */
   private rise(key: number, value: number): void {
     if (this.end + 4 > this.keys.length) this.grow();
     const { keys, values } = this;

@@ -6,7 +6,6 @@
 import type { Micros } from '../model.ts';
 import type { Transit } from './transit.ts';
 
-/** A queued input and its service time. */
 interface Waiting {
   readonly transit: Transit;
   readonly micros: Micros;
@@ -44,7 +43,6 @@ export class HostQueue {
     return { done: first.transit, nextAt: this.begin(now) };
   }
 
-  /** Removes and returns all inputs when the host crashes. */
   clear(): readonly Transit[] {
     const transits = this.waiting.map(({ transit }) => transit);
     this.waiting = [];

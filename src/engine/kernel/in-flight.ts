@@ -1,4 +1,3 @@
-/** Holds the messages in flight, in reusable slots, and those recently lost. */
 import type { Micros } from '../model.ts';
 import type { Flight } from './ports.ts';
 import type { Transit } from './transit.ts';
@@ -8,7 +7,10 @@ const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {
-  /** A lost or delivered message keeps its slot until its last queued event has fired. */
+  /**
+   * Table of messages in flight. A lost or delivered message keeps its entry until the last queued event that
+   * refers to it has fired.
+   */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
   /** The most recently lost messages. Older ones are in `rows`, which are immutable and shared by clones. */
@@ -40,7 +42,7 @@ export class InFlight {
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Rows are in time order, so skip a row whose last loss is too old.
+      // Each batch (`row`) of lost messages is in time order, so skip it if even its last loss is too old.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

@@ -1,12 +1,12 @@
 /**
- * Interventions on single messages. Costs nothing until used, and is left out of the plain Raft bundle.
+ * User interventions on single messages. Costs nothing until used, and is left out of the Raft-only bundle that
+ * the page loads first.
  * - drop: the message is lost where it is and, unlike a random loss, is not retransmitted
  * - hold: it waits at its receiver while later messages on the connection overtake it
  * - double: it is sent again with independent random draws and arrives twice
  * - answer: the user replies to a request (manual-reply.ts)
  *
- * Replies, and requests relayed for a client (whose refusal is final), must not take effect twice, so only the
- * first of their duplicates is delivered.
+ * Replies and forwarded client requests must not take effect twice, so only the first copy of these is delivered.
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
@@ -21,17 +21,13 @@ import { ManualReply } from './manual-reply.ts';
 import { TRACED } from './trace.ts';
 import { deathOn, Transit } from './transit.ts';
 
-/** The parts of the kernel that message interception uses. */
 export interface InterceptionPort {
   readonly core: Core;
   readonly mail: Transport;
   readonly gate: DeliveryFilter;
   readonly clients: ClientPort;
-  /** Indexed by slot. */
   readonly replicas: readonly Replica[];
-  /** Delivers a previously held message to its receiver. */
   arrive(transit: Transit): void;
-  /** Schedules an intervention for a later time. */
   plan(act: ResolvedMessageIntervention): void;
 }
 
@@ -52,7 +48,6 @@ export class Interception {
   private readonly manualReply: ManualReply;
   /** Release time, by id, of each message that is held or will be held on arrival. */
   private stopped: ReadonlyMap<number, Micros>;
-  /** Held messages that have arrived. */
   private held: readonly Transit[];
   /** Interventions whose target message has not appeared yet. */
   private awaited: readonly ResolvedMessageIntervention[];
@@ -80,12 +75,10 @@ export class Interception {
     return new Interception(port, this);
   }
 
-  /** Held messages that are waiting at their receivers. */
   get waiting(): readonly Transit[] {
     return this.held;
   }
 
-  /** True if an intervention holds this message, whether or not it has arrived. */
   holds({ id }: Pick<Flight, 'id'>): boolean {
     return this.stopped.has(id);
   }
@@ -101,7 +94,6 @@ export class Interception {
     return [...this.missed, ...gone.map(({ at }) => at)];
   }
 
-  /** True if applying `act` now would have any effect. */
   changes(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): boolean {
     if (act.kind === 'answer') return this.manualReply.changes(act);
     const transit = this.find(act);
@@ -117,7 +109,8 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The message is gone. A scheduled release must not cancel a later hold of a similar message.
+    // No matching message is in flight. Ignore the automatic release at the end of a timed hold, or it could
+    // cancel a later hold of a similar message.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // Cancel any pending hold for this message.
@@ -169,7 +162,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message that was waiting behind an earlier one has no queued event left to remove it.
+    // A message that was waiting for in-order delivery has no queued event that would remove it later, so remove
+    // it now.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -191,7 +185,8 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If it is already waiting because of a held pair or a paused host, this hold takes it over.
+    // If the message is already queued by a `hold` fault between hosts or by a paused host, move it to this hold's
+    // list.
     if (this.takeOut(transit)) this.wait(transit);
   }
 

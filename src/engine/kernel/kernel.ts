@@ -97,17 +97,15 @@ export class Kernel implements ClientOut {
     return this.core.now;
   }
 
-  /** Number of events and interventions processed. */
   get events(): number {
     return this.core.processed;
   }
 
-  /** The replicas, indexed by slot. Each clone has its own. */
+  /** The replicas of all services, by run-wide index (`Slot`). Each clone has its own. */
   get replicas(): readonly ReplicaView[] {
     return this.members.all;
   }
 
-  /** A replica's monotonic clock. */
   steady(slot: Slot): Micros {
     return this.members.clocks.steady(this.members.all[slot]!);
   }
@@ -128,12 +126,11 @@ export class Kernel implements ClientOut {
     return { sent, delivered, lost };
   }
 
-  /** The directed host pairs that currently have this fault. */
   pairs(fault: PairFault): readonly HostPair[] {
     return this.deliveryFilter.pairs.list(fault);
   }
 
-  /** A link's current loss, extra delay and storm, ignoring cuts. */
+  /** A link's current loss rate, extra delay and storm (a period of added delay and loss), ignoring cuts. */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }
@@ -155,22 +152,19 @@ export class Kernel implements ClientOut {
     return this.transport.inFlight.list(this.core.now, recentDeaths, waiting);
   }
 
-  /** Hash of all events so far, as 16 hex digits. */
   traceHash(): string {
     return this.core.trace.hash();
   }
 
-  /** The first 32 bits of the trace hash, unsigned. */
   prefixHash(): number {
     return this.core.trace.prefixHash();
   }
 
-  /** Returns an independent copy of the kernel, with cloned clients and observers. */
   clone(): Kernel {
     return new Kernel(this.spec, this);
   }
 
-  /** Boots the replicas in slot order and starts the clients at time 0. Call once, before `runUntil`. */
+  /** Boots the replicas in index order and starts the clients at time 0. Call once, before `runUntil`. */
   start(): void {
     if (this.started) throw new Error('the kernel has started already');
     this.started = true;
@@ -186,7 +180,6 @@ export class Kernel implements ClientOut {
     return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
   }
 
-  /** Processes every event with time <= t. */
   runUntil(t: Micros): void {
     if (!this.started) throw new Error('the kernel has not started');
     const { core } = this;
@@ -218,7 +211,6 @@ export class Kernel implements ClientOut {
     );
   }
 
-  /** Sends one attempt of a client's request to a replica. */
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void {
     const to = this.members.all[slot];
     if (!to) throw new RangeError(`no replica ${slot}`);
@@ -226,14 +218,12 @@ export class Kernel implements ClientOut {
     this.transport.post(requestTo(to, clientEndpoint(client), request, reason, 0));
   }
 
-  /** Schedules a client's alarm. */
   setAlarm(client: ClientId, at: Micros, token: number): void {
     const place = this.freeAlarms.pop() ?? this.alarms.length;
     this.alarms[place] = { client, token };
     this.core.schedule(Math.max(at, this.core.now), EVENT.alarm, place);
   }
 
-  /** A deterministic uniform draw for a client. */
   draw(purpose: string, client: ClientId, ordinal: number): number {
     return this.core.draws.client(purpose, client, ordinal);
   }
@@ -378,7 +368,7 @@ export class Kernel implements ClientOut {
     const { core } = this;
     core.traced(TRACED.set, index);
     core.trace.integer(SETTINGS.indexOf(what));
-    // Scale up, because the value may be a fraction.
+    // The trace hashes only integers, so scale up the value, which may be a fraction.
     core.trace.whole(Math.round(value * MILLION));
     if (what === 'disk') this.members.slowDisk(index, value);
     else this.transport.set(index, what, value);

@@ -12,7 +12,6 @@ import type { Transit } from './transit.ts';
 
 export class ManualReply {
   private readonly port: InterceptionPort;
-  /** The prepared reply for each client's next request. */
   private ready: ReadonlyMap<ClientId, ResolvedAnswerIntervention>;
 
   constructor(port: InterceptionPort, original?: ManualReply) {
@@ -31,7 +30,10 @@ export class ManualReply {
     this.ready = new Map([...this.ready, [act.client, act]]);
   }
 
-  /** Called when a message arrives. Returns true if it was a request that got the prepared reply. */
+  /**
+   * Called when a message arrives. Returns true if it was a request and has been answered with the reply that the
+   * user chose.
+   */
   takes(transit: Transit): boolean {
     if (this.ready.size === 0 || transit.from >= 0) return false;
     const { core, mail, replicas } = this.port;
@@ -54,8 +56,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply. Checkers compare versions, so the value maps to a version that a replica holds or, failing
-   * that, one that a client has seen.
+   * Builds the reply for the value that the user chose (`tells`). Checkers compare versions, so it finds a version
+   * with that value: one that a replica holds or, failing that, one that a client has seen.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };

@@ -3,7 +3,6 @@ import type { Observer } from './ports.ts';
 
 type Hook = Exclude<keyof Observer, 'clone'>;
 type ObserverWith<H extends Hook> = Observer & Required<Pick<Observer, H>>;
-/** For each hook, the observers that implement it, in their original order. */
 export type ObserversByHook = { readonly [H in Hook]: readonly ObserverWith<H>[] };
 
 export function observersByHook(observers: readonly Observer[]): ObserversByHook {

@@ -1,4 +1,3 @@
-/** Sends replicas' outgoing messages, replies and rejections. */
 import type { ProtocolTypes, Reply, Request } from '../model.ts';
 import type { Core } from './core.ts';
 import { answerTo, messageTo } from './envelopes.ts';
@@ -11,7 +10,6 @@ import type { Reason, Transit } from './transit.ts';
 export class Outbox {
   private readonly core: Core;
   private readonly transport: Transport;
-  /** The replicas, indexed by slot. */
   private readonly all: readonly Replica[];
 
   constructor(core: Core, transport: Transport, all: readonly Replica[]) {

@@ -3,7 +3,6 @@
  * not in transit.
  */
 
-/** Indices of the sending and of the receiving host. */
 export type HostPair = readonly [from: number, to: number];
 /** `block` drops arriving messages. `hold` queues them until the pair is released. */
 export type PairFault = 'block' | 'hold';

@@ -22,7 +22,7 @@ import type { HostPair, PairFault } from './pairs.ts';
 /** Global index of a replica, ordered by service and then by replica id. */
 export type Slot = number;
 
-/** A message's sender or receiver: a replica slot (>= 0), or client c as -(c + 1). */
+/** A message's sender or receiver: a replica's run-wide index (>= 0), or client c as -(c + 1). */
 export type Endpoint = number;
 export const clientEndpoint = (client: ClientId): Endpoint => -(client + 1);
 
@@ -41,7 +41,6 @@ export interface Leg {
  */
 export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'block' | 'switch';
 
-/** What an intervention can do to a single message. */
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
 
 /** A message from sending to delivery or loss. Only the network changes `route`, `dueAt` and `fate`. */
@@ -63,7 +62,7 @@ export interface Flight {
   readonly sentAt: Micros;
   readonly route: readonly Leg[];
   dueAt: Micros;
-  /** `waiting` means it has arrived but is held, or its host is paused. */
+  /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   fate: 'flying' | 'waiting' | 'delivered' | 'died';
   /** When, why and where the message was lost: link index and per mille from end a, or -1 at an endpoint. */
   death: {
@@ -75,9 +74,8 @@ export interface Flight {
   readonly payload: unknown;
 }
 
-/** The kernel's interface to the clients. One object runs all clients of the scenario. */
 export interface ClientPort {
-  /** The operations recorded so far, used to pick a version for a manual reply. */
+  /** The operations recorded so far, used to pick a version when the user replies in a replica's place. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -86,9 +84,7 @@ export interface ClientPort {
     } & { readonly [Field in 'seen' | 'data']?: Reply[Field] | undefined })[];
   };
   clone(): ClientPort;
-  /** Called once at time 0. */
   start(now: Micros, out: ClientOut): void;
-  /** Called when an alarm set with `out.setAlarm` fires. */
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
@@ -96,7 +92,6 @@ export interface ClientPort {
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
-  /** Applies an `invoke` intervention: the client issues the given request. */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
   /** Applies a `move` intervention: the client is now at `place` and sends requests to this replica. */
   move(
@@ -108,14 +103,12 @@ export interface ClientPort {
 }
 
 export interface ClientOut {
-  /** Sends one attempt to a replica over the client's access link and, if needed, links between sites. */
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void;
   setAlarm(client: ClientId, at: Micros, token: number): void;
   /** Stateless uniform draw in [0, 1) for (purpose, client, ordinal). */
   draw(purpose: string, client: ClientId, ordinal: number): number;
 }
 
-/** Read-only hooks for metrics and invariant checkers. */
 export interface Observer {
   clone(): Observer;
   sent?(flight: Flight): void;
@@ -129,13 +122,11 @@ export interface Observer {
   overloaded?(now: Micros, slot: Slot, request: Request): void;
   /** After each replica step, with the input that caused it. */
   stepped?(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void;
-  /** A replica sent a reply. */
   responded?(now: Micros, slot: Slot, id: OperationId, reply: Reply): void;
   noted?(now: Micros, slot: Slot, note: { readonly kind: string }): void;
   /** A replica crashed or restarted. `lost` holds the journal records that were not synced. */
   crashed?(now: Micros, slot: Slot, lost: readonly unknown[]): void;
   restarted?(now: Micros, slot: Slot): void;
-  /** A link was cut or healed. */
   cutChanged?(now: Micros, fibre: number, cut: boolean): void;
   /** A message has arrived but waits, because it is held or its host is paused. */
   waiting?(now: Micros, flight: Flight, why: 'held' | 'paused'): void;
@@ -150,7 +141,6 @@ export interface Observer {
   switched?(now: Micros, service: number, protocol: ProtocolInfo | null, mode: string): void;
 }
 
-/** Read-only view of a replica for observers, frames and reports. */
 export interface ReplicaView {
   readonly slot: Slot;
   readonly service: number;

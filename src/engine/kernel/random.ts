@@ -4,7 +4,6 @@
  */
 import type { OperationId } from '../model.ts';
 
-/** A named stream of random draws, such as "latency". */
 export interface Purpose {
   readonly name: string;
   readonly hash: number;
@@ -25,7 +24,6 @@ export function mixHash(h: number, x: number): number {
   return z ^ (z >>> 15);
 }
 
-/** Hashes a string by its UTF-16 code units. */
 export function hashText(text: string): number {
   let h = text.length;
   for (let i = 0; i < text.length; i++) h = mixHash(h, text.charCodeAt(i));
@@ -36,20 +34,22 @@ export function purpose(name: string): Purpose {
   return { name, hash: hashText(name) };
 }
 
-/** The bits of an integer above the low 32. */
 export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
-/** The cause id (non-negative) of the message chain started by one attempt of a client operation. */
+/** The id (non-negative) that marks all messages caused by one attempt of a client operation. */
 export function attemptCause(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }
 
-/** The cause id (negative) of the message chain started by the `ordinal`-th firing of a timer. */
+/** The id (negative) that marks all messages caused by the `ordinal`-th firing of a timer. */
 export function timerCause(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
 }
 
-/** The key for the next draws. Kept in a typed array because many of its numbers would be boxed as arguments. */
+/**
+ * The numbers that the next random draws hash. Kept in a typed array because, passed as arguments, many would be
+ * boxed.
+ */
 const key = new Int32Array(6);
 
 /** Sets the key for `keyedDraw`. `KeyedRandom.uniform` takes the same arguments and overwrites the key. */
@@ -99,7 +99,10 @@ export class KeyedRandom {
     return value;
   }
 
-  /** The prefix for `keyedDraw`, whose draws bypass the recorder. */
+  /**
+   * Hashes seed, purpose and entity into the `prefix` argument of `keyedDraw`. Draws made that way are not
+   * reported to `recorder`.
+   */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }
@@ -108,7 +111,6 @@ export class KeyedRandom {
     return this.recorder !== null;
   }
 
-  /** A uniform draw for a client, from the stream called `name`. */
   client(name: string, client: number, ordinal: number): number {
     let named = this.purposes.get(name);
     if (!named) {
@@ -119,7 +121,6 @@ export class KeyedRandom {
   }
 }
 
-/** Maps a uniform draw to an integer in [min, max]. */
 export function uniformInteger(min: number, max: number, draw: number): number {
   return min + Math.floor(draw * (max - min + 1));
 }

@@ -14,12 +14,12 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A record for which the protocol gets a `synced` input once it is durable. */
+/** A journal record whose sync the protocol waits for: once it is durable, the protocol gets a `synced` input. */
 interface Announced {
   readonly record: JournalRecord;
   /** The record's absolute position, counting truncated records. */
   readonly number: number;
-  /** The reason of the step that appended the record. */
+  /** The cause (client attempt or timer) of the replica step that appended the record. */
   readonly reason: Reason;
 }
 
@@ -31,18 +31,19 @@ export class Replica implements ReplicaView {
   protocol: Protocol<ProtocolTypes>;
   config: object;
   syncInterval: Micros;
-  /** Id of the first message meant for the current protocol. Earlier ones predate a mode switch. */
+  /**
+   * Id of the first message meant for the current protocol. Messages with lower ids were sent before the service
+   * switched protocol.
+   */
   since = 0;
   /** Mode switches not yet applied because the replica was down or paused. */
   missed: readonly ModeTransition[] = [];
   outdated = false;
   state: object | undefined = undefined;
   private records = new Journal();
-  /** Number of journal records that are on disk. */
   synced = 0;
   /** Number of records truncated from the front of the journal. */
   base = 0;
-  /** Timer indices by name. */
   timers = new Map<string, number>();
   /** The sender of each request that has not been answered yet. */
   open = new Map<OperationId, Endpoint>();
@@ -50,11 +51,10 @@ export class Replica implements ReplicaView {
   held: Transit[] = [];
   /** Absolute position of the latest record that must be durable before later effects are sent. */
   gate = 0;
-  /** Records awaiting a `synced` input, oldest first. */
   private announced: readonly Announced[] = [];
   boots = 0;
   paused = false;
-  /** Time of the next periodic sync for records that nothing waits for; Infinity if none is planned. */
+  /** Time of the next sync of a periodic commit log; Infinity if none is planned. */
   lazySyncAt: Micros = Infinity;
   private lazySyncDue = false;
   clockOffset: Micros = 0;
@@ -77,7 +77,7 @@ export class Replica implements ReplicaView {
     this.syncInterval = syncInterval;
   }
 
-  /** Slot of another replica of this service. A service's slots are consecutive. */
+  /** The run-wide index (`Slot`) of replica `id` of this service. A service's replicas have consecutive indices. */
   slotOf(id: ReplicaId): Slot {
     return this.slot - this.id + id;
   }
@@ -90,12 +90,10 @@ export class Replica implements ReplicaView {
     return this.records.slice();
   }
 
-  /** True if some journal records are not on disk yet. */
   get unsynced(): boolean {
     return this.synced < this.records.length;
   }
 
-  /** Rebuilds the state from the journal. */
   boot(): void {
     this.state = this.protocol.boot(this.id, this.config, this.journal);
     this.boots++;
@@ -139,12 +137,11 @@ export class Replica implements ReplicaView {
     if (wait) this.gate = this.appended;
   }
 
-  /** Requests a `synced` input for the record just appended. */
   announce(record: JournalRecord, reason: Reason): void {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Removes the announced records that are now durable and returns the latest. */
+  /** Of the records whose sync the protocol waits for, removes those that are now durable and returns the latest. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -157,7 +154,10 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /** True if there are unsynced records that an effect waits for or whose sync interval has passed. */
+  /**
+   * True if a sync is needed: there are unsynced records, and either an outgoing message waits for them or the
+   * sync interval has passed.
+   */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
@@ -178,7 +178,6 @@ export class Replica implements ReplicaView {
     return this.wantsSync;
   }
 
-  /** Removes and returns the held messages whose records are now durable. */
   release(): readonly Transit[] {
     const waiting = this.held.findIndex(({ after }) => after > this.onDisk);
     return this.held.splice(0, waiting < 0 ? this.held.length : waiting);
@@ -192,9 +191,10 @@ export class Replica implements ReplicaView {
   /** Marks the first `count` records (absolute) as durable, and truncates before a newly synced snapshot. */
   sync(count: number): void {
     const before = this.synced;
-    // A sync that began before a mode switch covers none of the new journal.
+    // Never decrease: a sync that began before a mode switch replaced the journal covers none of the new one.
     this.synced = Math.max(before, count - this.base);
-    // A sync that began before the interval ended may leave records for the next one.
+    // A periodic sync stays due while records remain unsynced, because this sync may have begun before they were
+    // appended.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;
@@ -214,7 +214,6 @@ export class Replica implements ReplicaView {
     return lost;
   }
 
-  /** Clears open requests and everything that waits for the disk. */
   private clearPending(): void {
     this.gate = this.onDisk;
     this.lazySyncAt = Infinity;
@@ -255,7 +254,6 @@ export class Replica implements ReplicaView {
   }
 }
 
-/** Creates all replicas of a spec, indexed by slot. */
 export function replicasOf(spec: KernelSpec): readonly Replica[] {
   const replicas: Replica[] = [];
   spec.services.forEach(({ protocol, replicas: members }, service) =>

@@ -1,4 +1,3 @@
-/** Runs the replicas: feeds them inputs, applies their effects, and manages their timers and shared disks. */
 import type { Input, Micros, ProtocolTypes, ReplicaId, Request } from '../model.ts';
 import { Clocks } from './clocks.ts';
 import { EVENT } from './core.ts';
@@ -26,13 +25,11 @@ const TIMEOUT = purpose('timeout');
 const BOOT = hashText('boot');
 const CONFIGURE = hashText('configure');
 const SWITCH = hashText('switch');
-/** Default capacity of a host's input queue. */
 const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
 export class Replicas implements HostPort {
-  /** Indexed by slot. */
   readonly all: readonly Replica[];
   readonly byHost: readonly (readonly Replica[])[];
   private readonly core: Core;
@@ -42,7 +39,6 @@ export class Replicas implements HostPort {
   private readonly disks: readonly Disk[];
   /** Each host's input queue; null if none of its replicas has a service time. */
   private readonly hostQueues: readonly (HostQueue | null)[];
-  /** For each slot, the service time of an ordinary input. */
   private readonly units: readonly Micros[];
   private readonly timers: Timers;
   /** Name of each service's current protocol. Down or paused replicas may not have switched yet. */
@@ -104,7 +100,6 @@ export class Replicas implements HostPort {
     return this.hostQueues.map((hostQueue) => hostQueue?.length ?? 0);
   }
 
-  /** Handles a message arriving at a replica: processes, queues or rejects it. */
   receive(transit: Transit): void {
     const replica = this.all[transit.to]!;
     const { from } = transit;
@@ -118,7 +113,6 @@ export class Replicas implements HostPort {
     else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT.served, replica.host);
   }
 
-  /** Handles the end of service for the first input in a host's queue. */
   servedEvent(host: number): void {
     const { core } = this;
     const served = this.hostQueues[host]?.end(core.now);
@@ -127,7 +121,6 @@ export class Replicas implements HostPort {
     this.take(this.all[served.done.to]!, served.done);
   }
 
-  /** Delivers a message to a replica and runs its step. */
   private take(replica: Replica, transit: Transit): void {
     const { core, transport } = this;
     const { from, to, cause } = transit;
@@ -194,7 +187,8 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // If the disk is no longer slow, `beginSync` has just synced the rest instantly.
+    // If the slow-disk fault has ended, `beginSync` has just synced the remaining records instantly, so send the
+    // messages that waited for them.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -210,7 +204,7 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // The backlog of a paused host now arrives at a crashed one.
+    // If the host was paused, handle its queued messages now, as arrivals at a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -223,7 +217,6 @@ export class Replicas implements HostPort {
     for (const replica of this.byHost[host]!) if (!replica.up) this.boot(replica);
   }
 
-  /** Pauses a host: its replicas keep their state but process no messages or timers. */
   pause(host: number): void {
     const { core } = this;
     core.traced(TRACED.pause, host);
@@ -232,13 +225,17 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Simplification: queued work restarts from scratch on resume, ahead of later arrivals.
+    // Move the host's queued inputs to its pause backlog. Simplification: on resume they are processed from
+    // scratch, ahead of later arrivals.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
   }
 
-  /** Resumes a host: sends the effects synced meanwhile, then processes the backlog in order. */
+  /**
+   * Resumes a paused host: sends the messages whose disk syncs finished during the pause, then processes the
+   * backlog in order.
+   */
   resume(host: number): void {
     const { core } = this;
     core.traced(TRACED.resume, host);
@@ -271,7 +268,7 @@ export class Replicas implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // Use the message id as the boundary, not the time: both old and new messages can leave at this instant.
+    // Separate old from new protocol messages by id, not by time, because both can be sent at this same instant.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
@@ -285,31 +282,26 @@ export class Replicas implements HostPort {
     return protocolChanged;
   }
 
-  /** Applies the mode switches that a running replica has missed. */
   private catchUp(replica: Replica): void {
     if (replica.paused || !replica.catchUp()) return;
     this.timers.cancelAll(replica);
     this.begin(replica, timerCause(replica.slot, SWITCH, this.core.now));
   }
 
-  /** Sets the host's clock to true time plus `offset`. */
   skew(host: number, offset: Micros): void {
     this.core.traced(TRACED.skew, host);
     this.core.trace.whole(offset);
     for (const replica of this.byHost[host]!) replica.clockOffset = offset;
   }
 
-  /** Adds `extra` microseconds to every sync that starts from now on. */
   slowDisk(host: number, extra: Micros): void {
     this.disks[host]!.extra = extra;
   }
 
-  /** Microseconds added to each sync of a host's disk. */
   diskExtra(host: number): Micros {
     return this.disks[host]!.extra;
   }
 
-  /** Delivers the messages that are no longer held, in arrival order. */
   releaseHeld(): void {
     const free = this.deliveryFilter.release(({ from, to }) => [
       this.all[from]!.host,
@@ -318,7 +310,6 @@ export class Replicas implements HostPort {
     for (const transit of free) this.receiveLate(transit);
   }
 
-  /** Retries the arrival of a message that had to wait. */
   private receiveLate(transit: Transit): void {
     transit.fate = 'flying';
     transit.dueAt = this.core.now;
@@ -391,7 +382,6 @@ export class Replicas implements HostPort {
     if (at !== null) this.core.schedule(at, EVENT.lazySync, replica.slot);
   }
 
-  /** Handles the end of a periodic commit log's interval. */
   lazySyncEvent(slot: number): void {
     const replica = this.all[slot]!;
     if (replica.lazySync(this.core.now)) this.beginSync(replica.host);

@@ -23,7 +23,7 @@ export interface ReplicaSpec {
   /** Index of the replica's host. A host runs at most one replica of each service. */
   readonly host: number;
   readonly config: object;
-  /** Delay before syncing records that nothing waits for, from the first of them; 0 syncs at once. */
+  /** For a periodic commit log: the delay from the first unsynced record to the sync. 0 syncs at once. */
   readonly syncInterval?: Micros;
   /** Service time per input; absent or 0 means instantaneous. */
   readonly serviceMicros?: Micros;
@@ -47,13 +47,11 @@ export interface HostSpec {
   readonly queue?: number;
 }
 
-/** A client's access link: its site and the latency to it. */
 export interface AccessSpec {
   readonly site: number;
   readonly delay: Delay;
 }
 
-/** A replica's protocol and configuration after a mode switch. */
 export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
@@ -125,7 +123,6 @@ export type ResolvedIntervention =
       readonly service: number;
       /** The mode's name, for the trace. */
       readonly mode: string;
-      /** The protocol after the switch. */
       readonly protocol: ProtocolInfo;
       readonly succeed: ModeTransition;
     }
@@ -138,12 +135,14 @@ export type ResolvedIntervention =
   | ResolvedMessageIntervention
   | ResolvedAnswerIntervention;
 
-/** Intervention in which the user replies to a client's next request. */
 export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /** The value returned to the next read. Null fails the next request of any kind. */
+  /**
+   * The value that the user returns, in the replica's place, to the client's next read. Null instead fails its
+   * next request of any kind.
+   */
   readonly tells: number | null;
 }
 
@@ -167,27 +166,24 @@ export interface ResolvedMessageIntervention {
   readonly duration: Micros;
 }
 
-/** A link's current condition, ignoring cuts. */
 export interface FibreCondition {
   /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
-  /** Extra latency per crossing, in microseconds. */
+  /** Extra latency each time a message crosses the link, in microseconds. */
   readonly extra: Micros;
-  /** End time of the current storm, or null. */
+  /** End time of the current storm (a period of added delay and loss on the link), or null. */
   readonly stormUntil: Micros | null;
 }
 
 /**
- * The network model. Methods that take `flying` (which may have holes) update the route, `dueAt` and `doom` of
- * affected messages; the kernel then acts on those changes.
+ * The network model. Methods that take `flying` (a sparse array of messages in flight) update each affected
+ * message's route, arrival time (`dueAt`) and predicted drop (`doom`); the kernel then acts on those changes.
  */
 export interface Network {
   readonly detectionDelay: Micros;
   /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
   readonly cuts: readonly number[];
-  /** Routes a message sent at `now` and determines its arrival time or loss. */
   send(now: Micros, transit: Transit, draws: KeyedRandom): void;
-  /** True if this newly sent message is duplicated. */
   duplicates(transit: Transit, draws: KeyedRandom): boolean;
   /** Cuts a link, dropping the messages on it. Returns false if it was already cut. */
   cut(
@@ -215,7 +211,6 @@ export interface Network {
     flying: readonly (Transit | undefined)[],
     draws: KeyedRandom,
   ): void;
-  /** Starts a storm on a link, lasting until `until`. */
   storm(
     now: Micros,
     fibre: number,
@@ -223,7 +218,6 @@ export interface Network {
     flying: readonly (Transit | undefined)[],
     draws: KeyedRandom,
   ): void;
-  /** The loss, extra delay and storm that a message entering the link now would meet. */
   condition(now: Micros, fibre: number): FibreCondition;
   clone(): Network;
 }
@@ -245,8 +239,6 @@ export interface KernelSpec {
   readonly observers: readonly Observer[];
   /** Scripted interventions, with `at` > 0. Ties run in list order. */
   readonly interventions: readonly ResolvedIntervention[];
-  /** Called with every random draw, for tests. */
   readonly recorder?: (drawn: RecordedDraw) => void;
-  /** A trace to use instead of a new one. */
   readonly trace?: Trace;
 }

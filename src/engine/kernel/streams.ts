@@ -25,19 +25,16 @@ const CONNECTION_TIMEOUT: Micros = 5_000_000;
 /** Salt that gives each retransmission different random draws. */
 const RESENT = 0x7c;
 
-/** The parts of the transport that retransmission uses. */
 export interface StreamPort {
   readonly network: Network;
   readonly inFlight: InFlight;
-  /** Schedules a message's new arrival or loss time. */
   enqueue(transit: Transit, place: number): void;
-  /** Records a lost packet whose message will be retransmitted. */
   lose(packet: Transit, message: Transit): void;
 }
 
 /**
- * In-flight slots of one connection's messages. `missing`: lost, or released but not yet delivered. `behind`:
- * waiting for a missing one.
+ * One connection's out-of-order messages, as indices into the in-flight table. `missing`: lost, or no longer
+ * waiting but not yet delivered. `behind`: waiting for a missing one.
  */
 interface Gaps {
   readonly missing: readonly number[];
@@ -82,7 +79,10 @@ export class Streams {
     return transit.waits;
   }
 
-  /** Called once a message is delivered or finally lost. Releases, in order, those that waited only for it. */
+  /**
+   * Called once a message is delivered or finally lost. Releases, in order, the later messages on its connection
+   * that waited only for it.
+   */
   close(transit: Transit): void {
     const connection = connectionOf(transit);
     const gaps = this.gaps.get(connection);

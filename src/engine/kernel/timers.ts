@@ -36,7 +36,6 @@ export class Timers {
     return replica.timers.get(name) ?? this.create(replica, name);
   }
 
-  /** Hash of a timer's name. */
   hash(index: number): number {
     const timer = this.timers[index]!;
     return (timer.hash ??= hashText(timer.name));

@@ -1,6 +1,6 @@
 /**
  * The trace hash: a rolling hash over every event's time, kind, entities and payload integers, readable at any
- * moment. Notes, frames and meters are not hashed.
+ * moment. Data kept only for display or metrics is not hashed.
  */
 import type { Micros } from '../model.ts';
 import { hashText, mixHash, upper } from './random.ts';
@@ -93,13 +93,11 @@ export class Trace {
     this.fold(end);
   }
 
-  /** Hashes a 32-bit integer. */
   integer(x: number): void {
     words[0] = x;
     this.fold(1);
   }
 
-  /** Hashes an integer of up to 53 bits. */
   whole(x: number): void {
     this.fold(put(0, x));
   }
@@ -113,7 +111,6 @@ export class Trace {
     this.fold(this.putDeeply(0, value));
   }
 
-  /** Mixes the first `end` buffered words into both halves of the hash. */
   protected fold(end: number): void {
     const { halves: lanes } = this;
     let low = lanes[0]!;
@@ -178,19 +175,18 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip the CRDT state (`is`) if it has a `mark`: equal marks imply equal state.
+      // Skip the CRDT state (`is`) if the value has a hash of its changes (`mark`), since equal hashes imply equal
+      // state.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }
     return end;
   }
 
-  /** The first 32 bits of the hash, unsigned, as stored in a share link. */
   prefixHash(): number {
     return mixHash(mixHash(this.halves[0]!, this.halves[1]!), 1) >>> 0;
   }
 
-  /** The full hash as 16 hex digits. */
   hash(): string {
     const second = mixHash(mixHash(this.halves[1]!, this.halves[0]!), 2) >>> 0;
     return hex(this.prefixHash()) + hex(second);

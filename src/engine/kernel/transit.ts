@@ -8,12 +8,14 @@ export interface DeathRecord {
   readonly where: number;
 }
 
-/** The causal chain that a replica step or a message belongs to, and its position in the chain. */
 export interface Reason {
-  /** What started the chain: an `attemptCause` or `timerCause` value. */
+  /**
+   * The client attempt or timer that started this causal chain of messages: an `attemptCause` or `timerCause`
+   * value.
+   */
   readonly cause: number;
   readonly depth: number;
-  /** The base from which the indices of follow-up messages are derived. */
+  /** The `index` of each message sent in response is derived from this number. */
   readonly index: number;
 }
 
@@ -26,11 +28,10 @@ export interface Resent {
   /** Number of retransmission timeouts so far. `runsOutAt` is when the next one fires. */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
-  /** Replaces the message's index as the key for the next packet's random delay and loss. */
+  /** Used instead of the message's `index` to key the retransmitted packet's random delay and loss. */
   readonly weather: number;
 }
 
-/** Computes a message's route on demand. */
 export interface RouteResolver {
   routeOf(transit: Transit): readonly Leg[];
 }
@@ -55,7 +56,7 @@ function numberOf(messageClass: MessageClass): number {
   }
 }
 
-/** Records a message dropped on `leg` at time `at`. `where` is in thousandths of the link. */
+/** Describes a message's drop on the hop `leg` at time `at`. `where` is the position along the link, in thousandths. */
 export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
   return { at, why, fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
@@ -81,7 +82,6 @@ export class Transit implements Flight {
   id = -1;
   /** Send time. For a lost message, the time of its next or latest retransmission. */
   sentAt: Micros = 0;
-  /** The sites at the two ends of the route. */
   fromSite = -1;
   toSite = -1;
   /** Time on the client access leg before and after the route; 0 if there is no such leg. */
@@ -106,7 +106,7 @@ export class Transit implements Flight {
   /** True if the sender has crashed since sending, so a loss is not retransmitted. */
   abandoned = false;
 
-  /** Takes separate arguments: an options object would add half again to the allocation. */
+  /** Takes separate arguments, because an options object would increase the allocation per message by 50%. */
   constructor(
     service: number,
     from: Endpoint,
@@ -151,12 +151,10 @@ export class Transit implements Flight {
     return this.resent === null ? this.index : this.resent.weather;
   }
 
-  /** When the message arrives or is dropped. */
   get endsAt(): Micros {
     return this.doom === null ? this.dueAt : this.doom.at;
   }
 
-  /** Returns an unsent copy of this message with the given index. */
   twin(index: number): Transit {
     const { service, from, to, messageClass, kind, serves, carries, reason, payload, after } = this;
     return new Transit(

@@ -3,7 +3,7 @@ import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
-import { sample } from './delay.ts';
+import { sampleDelay } from './delay.ts';
 import { mixHash, purpose } from './random.ts';
 import { InFlight } from './in-flight.ts';
 import type { Endpoint, Slot } from './ports.ts';
@@ -24,7 +24,6 @@ export class Transport implements StreamPort {
   lost = 0;
   private readonly core: Core;
   private readonly access: readonly AccessSpec[];
-  /** Site of each replica slot. */
   private readonly sites: readonly number[];
   /** Current site of each client; initially the site of its access link. */
   private readonly clientSites: number[];
@@ -70,17 +69,18 @@ export class Transport implements StreamPort {
     core.sent(transit);
   }
 
-  /** True if the network duplicates this newly sent message. */
   doubles(transit: Transit): boolean {
     return this.network.duplicates(transit, this.core.draws);
   }
 
-  /** Returns a copy of the message with independent random draws. */
   duplicate(transit: Transit): Transit {
     return transit.twin(mixHash(transit.index, DUPLICATE));
   }
 
-  /** Handles the event for slot `place`. Returns the arriving message, or null if it is lost, delayed or stale. */
+  /**
+   * Handles the queued event of the in-flight message at index `place`. Returns the message if it arrives now;
+   * null if it is lost or delayed, or the event is stale.
+   */
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
@@ -106,7 +106,10 @@ export class Transport implements StreamPort {
     this.streams?.close(transit);
   }
 
-  /** Records a lost packet as a separate flight; the message itself will be retransmitted. */
+  /**
+   * Records a lost packet as a separate, dropped message, because the message that it carried will be
+   * retransmitted.
+   */
   lose(packet: Transit, message: Transit): void {
     packet.id = this.sent++;
     this.recordLoss(packet, { ...packet.doom!, why: 'resent' });
@@ -133,7 +136,6 @@ export class Transport implements StreamPort {
     }
   }
 
-  /** Moves a client to `site` for all future messages. */
   moveClient(client: number, site: number): void {
     this.clientSites[client] = site;
   }
@@ -151,7 +153,6 @@ export class Transport implements StreamPort {
     if (network.heal(core.now, fibre, inFlight.places, core.draws)) this.changed(fibre, false);
   }
 
-  /** Sets a link's loss rate or extra delay for messages that enter it from now on. */
   set(fibre: number, what: 'loss' | 'extra', value: number): void {
     const { core, inFlight, network } = this;
     network.set(core.now, fibre, what, value, inFlight.places, core.draws);
@@ -203,7 +204,7 @@ export class Transport implements StreamPort {
   private accessTime(end: Endpoint, { from, to, cause, index }: Transit): Micros {
     const client = -1 - end;
     const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);
-    return unboxed(Math.max(1, sample(this.access[client]!.delay, drawn)));
+    return unboxed(Math.max(1, sampleDelay(this.access[client]!.delay, drawn)));
   }
 
   private recordLoss(transit: Transit, death: DeathRecord): void {

@@ -1,6 +1,6 @@
 /**
- * An experiment on a user-defined quorum system, with the disk latencies of the PBS paper. Estimates how soon
- * after a write the reads are fresh.
+ * An experiment on a user-defined quorum system, with the disk latencies of the Probabilistically Bounded
+ * Staleness paper. Estimates how soon after a write the reads are fresh.
  */
 import type { Experiment, ExperimentRow } from './experiment.ts';
 import { DISK, SSD } from './pbs.ts';
@@ -23,7 +23,6 @@ export const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly n
   disk: [0, 10, 20, 30, 40, 50, 60, 70],
 };
 
-/** The latency quantile that is reported. */
 const SHARE = 0.99;
 
 /** Builds an experiment that has no published values to compare with. */

@@ -27,7 +27,10 @@ const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rac
 
 type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
 
-/** Whether each level succeeds in Mumbai while Delhi is cut off, with three replicas per city. */
+/**
+ * For each consistency level, 1 if a request succeeds in Mumbai while Delhi is cut off, with three replicas per
+ * city.
+ */
 const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,
   TWO: 1,
@@ -41,7 +44,6 @@ const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
 const EACH_LEVEL = Object.keys(ANSWERS) as PlainLevel[];
 const idOf = (level: PlainLevel): string => level.toLowerCase().replace('_', '-');
 
-/** One service per consistency level on the same six hosts. The only inter-city link is cut. */
 const twoCities: Scenario = {
   version: 1,
   name: 'levels-3-3',
@@ -107,7 +109,7 @@ const LEVELS: Experiment = {
 };
 
 const SERVERS = ['sx', 'sy', 'sz'];
-/** Figure 3: each version's server, write time (ms) and vector clock. d3 and d4 are concurrent. */
+/** Figure 3 of the Dynamo paper: each version's server, write time (ms) and vector clock. d3 and d4 are concurrent. */
 const VERSIONS = [
   { id: 'd1', server: 'sx', at: 1000, past: [1, 0, 0] },
   { id: 'd2', server: 'sx', at: 1100, past: [2, 0, 0] },

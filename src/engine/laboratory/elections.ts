@@ -1,4 +1,3 @@
-/** Experiments on how long Raft takes to elect a leader and how often the vote is split. */
 import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { LatencySpec, Scenario } from '../scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';
@@ -25,7 +24,6 @@ interface Cluster {
   readonly crash?: boolean;
 }
 
-/** Five fully connected servers and no clients. */
 function cluster(name: string, { latency, answers, timeouts, raft, crash }: Cluster): Scenario {
   const [min, max] = timeouts;
   return {
@@ -85,8 +83,9 @@ const quantile = (share: number, value: number, tolerance: number): Published =>
 });
 
 /**
- * Figure 16's setup: the leader crashes at a uniformly random point of its heartbeat interval (half the minimum
- * timeout), and the other four have different logs. A request takes 2-3 ms, its reply 12-13 ms.
+ * The setup of Figure 16 in the Raft paper: the leader crashes at a uniformly random point of its heartbeat
+ * interval (half the minimum timeout), and the other four servers have different logs. A request takes 2-3 ms, its
+ * reply 12-13 ms.
  */
 const lan = (max: number, median: number, mean: number): Experiment => ({
   id: `raft-lan-150-${max}`,

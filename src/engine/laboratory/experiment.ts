@@ -1,4 +1,3 @@
-/** Reproduces published experiments: runs ordinary scenarios and compares the results with the published numbers. */
 import type { Scenario } from '../scenario/types.ts';
 import { simulateSeries } from './series.ts';
 import { estimate } from './statistic.ts';
@@ -8,9 +7,8 @@ import type { Subject } from './subject.ts';
 /** Values observed in one run, keyed by `scenario/series`. Times are in ms. */
 export type ExperimentSample = Readonly<Record<string, readonly number[]>>;
 
-/** One statistic that an experiment computes from its runs. */
 export interface ExperimentRow {
-  /** Row id, unique within the experiment. */
+  /** Id of this row of the experiment's results, unique within the experiment. */
   readonly row: string;
   readonly subject: Subject;
   readonly unit: 'ms' | 'share' | 'versions';
@@ -27,7 +25,6 @@ export interface Published extends ExperimentRow {
 
 export interface Measured {
   readonly row: string;
-  /** Null if there are no samples yet. */
   readonly estimate: Estimate | null;
 }
 
@@ -36,12 +33,14 @@ export interface Experiment {
   /** The citation. Names and section numbers only, no sentences. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
-  /** Number of runs that the page makes. Statistics that depend on rare events need more. */
+  /**
+   * Number of runs when the experiment is run in the browser. Statistics that depend on rare events need more runs
+   * than this.
+   */
   readonly runs: number;
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
 
-/** Runs each of the experiment's scenarios once with the given seed. */
 export function runExperiment(
   { scenarios }: Pick<Experiment, 'scenarios'>,
   seed: number,
@@ -55,7 +54,10 @@ export function runExperiment(
   return sample;
 }
 
-/** Estimates each row from the samples so far. For `deviations`, see `estimate`. */
+/**
+ * Estimates each of the experiment's quantities from the samples so far, with confidence intervals of `deviations`
+ * standard deviations.
+ */
 export function estimateRows(
   { published }: { readonly published: readonly ExperimentRow[] },
   samples: readonly ExperimentSample[],
@@ -75,7 +77,10 @@ export function estimateRows(
   }));
 }
 
-/** `open` means that the sampling error is still too large to decide. */
+/**
+ * Whether a measurement matches the published value. `open` means that the sampling error is still too large to
+ * decide.
+ */
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**

@@ -1,4 +1,3 @@
-/** All experiments, in display order. */
 import { DYNAMO } from './dynamo.ts';
 import { ELECTIONS } from './elections.ts';
 import type { Experiment } from './experiment.ts';

@@ -10,7 +10,7 @@ import { quorumSystem } from './quorum-system.ts';
 const PAPER =
   'Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, 2012';
 
-/** The paper's LNKD-SSD latency for all four legs, in microseconds. */
+/** The paper's LNKD-SSD latency for all four messages (write, acknowledgement, read and reply), in microseconds. */
 export const SSD: LatencySpec = {
   kind: 'mixture',
   parts: [
@@ -19,7 +19,7 @@ export const SSD: LatencySpec = {
   ],
 };
 
-/** The paper's LNKD-DISK latency for the W leg, in microseconds. The other legs use `SSD`. */
+/** The paper's LNKD-DISK latency for write messages, in microseconds. The other messages use `SSD`. */
 export const DISK: LatencySpec = {
   kind: 'mixture',
   parts: [
@@ -31,7 +31,6 @@ export const DISK: LatencySpec = {
 type Pair = readonly [r: number, w: number];
 const nameOf = ([r, w]: Pair): string => `r${r}-w${w}`;
 
-/** Rows for the 99.9th percentile of read and write latency, in ms. */
 function times(pair: Pair, read: number, write: number): Published[] {
   const [r, w] = pair;
   const share = 0.999;
@@ -47,7 +46,7 @@ function times(pair: Pair, read: number, write: number): Published[] {
   return [row('read', read), row('write', write)];
 }
 
-/** Row for the share of fresh reads `t` ms after the write was acknowledged, with R = W = 1. */
+/** A published result: the share of reads that are fresh `t` ms after the write was acknowledged, with R = W = 1. */
 const fresh = (t: number, value: number, tolerance: number): Published => ({
   row: `fresh-${t}`,
   subject: { kind: 'fresh', t, r: 1, w: 1 },
@@ -75,7 +74,7 @@ function systems(
         latency: SSD,
         classes: { copy },
         fanout: 'all',
-        // Freshness is measured only for R = W = 1. The other pairs measure only latency.
+        // Freshness is measured only for R = W = 1. The other (R, W) pairs measure only latency.
         readAfter: nameOf(pair) === 'r1-w1' ? readAfter : [0],
         writes: 200,
       });
@@ -160,7 +159,7 @@ export const PBS_EXACT: Experiment = {
   },
 };
 
-/** Rows for k-staleness with random quorums: the share of reads within `k` versions of the newest. */
+/** Published results for k-staleness with random quorums: the share of reads within `k` versions of the newest. */
 const within = (pair: Pair, shares: Readonly<Record<number, number>>): Published[] =>
   Object.entries(shares).map(([k, value]) => ({
     row: `${nameOf(pair)}-within-${k}`,

@@ -1,4 +1,3 @@
-/** Named series of numbers from one simulated run of a scenario. */
 import { firstElection } from '../measure/first-election.ts';
 import { latencies } from '../measure/latency.ts';
 import { readBack } from '../measure/read-back.ts';
@@ -13,7 +12,7 @@ import { vectorClocksOf } from './vector-clocks.ts';
 
 type Series = Readonly<Record<string, readonly number[]>>;
 
-/** Time step for an election run without clients, which stops once there is a leader. */
+/** A run that measures an election advances by this much at a time, and stops once there is a leader. */
 const STEP: Micros = 100_000;
 
 class Notes {
@@ -30,11 +29,12 @@ class Notes {
 }
 
 /**
- * Simulates the scenario and returns its series.
- * With clients: `read` and `write` (latencies in ms) and `after-MICROS` (newer writes missed by each follow-up
- * read). For each manual request, `answers-ID` (1 if it succeeded) and `past-ID-HOST` (its vector clock entry for
+ * Simulates the scenario and returns named lists of measurements.
+ * - With clients: `read` and `write` (latencies in ms) and `after-MICROS` (newer writes missed by each read made
+ * that long after a write).
+ * - For each scripted request: `answers-ID` (1 if it succeeded) and `past-ID-HOST` (its vector clock entry for
  * that host).
- * Without clients: `leader` (ms until the first leader) and `split` (1 if the first election had no winner).
+ * - Without clients: `leader` (ms until the first leader) and `split` (1 if the first election had no winner).
  */
 export function simulateSeries(scenario: Scenario, seed: number): Series {
   const run = {
@@ -90,7 +90,6 @@ function operations(simulation: Simulation): Series {
   };
 }
 
-/** Series for manual requests, as opposed to generated workload. */
 function manualSeries(simulation: Simulation): Series {
   const { history, scenario, replicas } = simulation;
   const byHand = history.filter((record) => record.byHand);

@@ -1,6 +1,7 @@
-/** Sample statistics with confidence intervals. */
-
-/** How a row is computed from its values. Kind `share` is the fraction in [`from`, `below`). */
+/**
+ * How an experiment's result is computed from its samples. Kind `share` is the fraction of samples in [`from`,
+ * `below`).
+ */
 export type Statistic =
   | { readonly kind: 'mean' }
   | { readonly kind: 'quantile'; readonly share: number }
@@ -11,7 +12,6 @@ export interface Estimate {
   /** Confidence interval at the requested number of standard deviations. */
   readonly low: number;
   readonly high: number;
-  /** Sample size. */
   readonly count: number;
 }
 

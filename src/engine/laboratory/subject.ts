@@ -1,7 +1,6 @@
 /** What a published number measures. Each kind has a translated sentence that takes its parameters. */
 import type { ConsistencyLevelName } from '../scenario/types.ts';
 
-/** Read and write quorum sizes. */
 interface Quorums {
   readonly r: number;
   readonly w: number;
@@ -19,7 +18,5 @@ export type Subject =
   | { readonly kind: 'leader-time'; readonly share: number }
   /** Share of elections with a split vote. `latency` is a fraction of the timeout range. */
   | { readonly kind: 'split-vote'; readonly latency: number }
-  /** Whether a request at this level succeeds while the other datacentre is cut off. */
   | { readonly kind: 'answers'; readonly level: ConsistencyLevelName }
-  /** The vector clock entry of `version` for `server`. */
   | { readonly kind: 'past'; readonly version: string; readonly server: string };

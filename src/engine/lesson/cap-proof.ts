@@ -1,7 +1,8 @@
 /**
- * The CAP proof (Gilbert and Lynch 2002, theorem 1) as an exercise. The learner chooses the replies of two
- * replicas in two worlds: one with a payment at the first replica and one without. In both, the second replica is
- * then asked for the balance. Each world is a run with `answer` interventions, checked by the live checker.
+ * The CAP proof (Gilbert and Lynch 2002, theorem 1) as an exercise. The learner chooses what two partitioned
+ * replicas reply in two executions ("worlds"): one with a payment at the first replica and one without. In both,
+ * the second replica is then asked for the balance. Each execution is simulated with those replies and checked for
+ * linearizability.
  */
 import type { Micros } from '../model.ts';
 import { holdsOnlyNumbers } from '../scenario/key-operations.ts';
@@ -11,7 +12,6 @@ import type { Intervention, Run } from '../scenario/types.ts';
 
 type Invocation = Extract<Intervention, { kind: 'invoke' }>;
 
-/** A run with a payment followed by a read of the balance. */
 export interface ProofSetup {
   readonly run: Run;
   readonly until: Micros;
@@ -29,18 +29,16 @@ export interface ProofReplies {
 }
 
 export interface ProofWorld {
-  /** True if the payment is requested in this world. */
   readonly pays: boolean;
   readonly run: Run;
   readonly from: Micros;
   readonly until: Micros;
   /** Clients that a running replica did not serve. Any entry means that availability is lost. */
   readonly refused: readonly string[];
-  /** True if the history is linearizable. */
   readonly oneStory: boolean;
 }
 
-/** Returns the first manual payment, its amount and the first later read; null if either is missing. */
+/** Returns the run's first scripted payment, its amount and the first later read; null if either request is missing. */
 export function findProofRequests({ interventions }: Run) {
   const asked = interventions.filter((act) => act.kind === 'invoke');
   for (const payment of asked) {
@@ -100,11 +98,14 @@ function worldOf(
 
 export interface ProofAttempt {
   readonly answers: ProofReplies;
-  /** The worlds with and without the payment. A partitioned replica cannot tell them apart. */
+  /** The two executions of the proof: with and without the payment. A partitioned replica cannot tell them apart. */
   readonly worlds: readonly ProofWorld[];
 }
 
-/** Checks every pair of replies in both worlds, omitting balances that are wrong in both. */
+/**
+ * Checks every pair of replies that the two replicas could give, in the executions with and without the payment.
+ * Balances that are wrong in both are not tried.
+ */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
     .flatMap((confirms) => [...setup.balances, null].map((tells) => ({ confirms, tells })))
@@ -117,8 +118,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the reply pairs that keep consistency and availability in both worlds. If `hears`, there is no partition,
- * so the second replica may reply differently in each world.
+ * Counts the reply pairs that keep consistency and availability both with and without the payment. If `hears`,
+ * there is no partition, so the second replica may reply differently in the two cases.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

@@ -1,4 +1,4 @@
-/** Schema of a lesson draft: the captions, bets and task that a teacher attaches to a run. */
+/** Schema of a lesson draft: the captions, prediction questions (bets) and task that a teacher attaches to a run. */
 import * as v from 'valibot';
 import { readingOf } from './reading-names.ts';
 import { LESSON_LIMITS } from './types.ts';
@@ -16,12 +16,12 @@ const goal = v.object({
   to: v.exactOptional(v.union([v.number(), text, v.boolean(), v.null()])),
 });
 
-/** A bet's question. `replies` is keyed by option id. */
+/** A question that asks the learner to predict a metric. `replies` holds the feedback for each option, by option id. */
 const question = v.object({ reading, ask: text, replies: v.record(v.string(), text) });
 
 const draft = v.object({
   title: text,
-  /** Captions and bets, keyed by the time of the interventions they describe. */
+  /** Captions and prediction questions, keyed by the time of the interventions they describe. */
   acts: v.record(v.string(), v.object({ say: text, bet: v.nullable(question) })),
   task: v.nullable(v.object({ say: text, goals: v.array(goal) })),
   closing: text,

@@ -27,7 +27,6 @@ const canonicalJson = (part: unknown): string =>
 export const isAlike = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
-/** The entry that an exercise's `may` list needs to allow this intervention. */
 export const permissionFor = (act: LessonIntervention): string =>
   act.kind === 'invoke' ? act.client : act.kind;
 
@@ -63,7 +62,7 @@ export function conductIn(
   return { hands: made, foul: isAllowed ? foul : 'not-free' };
 }
 
-/** Every combination of the dimensions' values. The last dimension varies fastest. */
+/** Every combination of the values of the settings in `space`. The last setting varies fastest. */
 export const settingCombinations = (space: readonly Dimension[]): readonly (readonly Setting[])[] =>
   space.reduce<readonly (readonly Setting[])[]>(
     (cells, { path, values }) =>

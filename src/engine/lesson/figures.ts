@@ -1,4 +1,3 @@
-/** Computes the data of a lesson step's figure from the run's history and replicas. README.md lists the kinds. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
@@ -16,7 +15,10 @@ export interface FigureBox {
   readonly value:
     { readonly data: number; readonly shown: ReturnType<Simulation['show']> } | Outcome | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
-  /** Connector to the previous box. `out`, `in`: messages pass only from, or only to, that box. */
+  /**
+   * How the box is connected to the previous one. `out`: messages pass only from the previous box. `in`: only to
+   * it.
+   */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
 
@@ -26,15 +28,14 @@ export interface BoxRow {
   readonly boxes: readonly FigureBox[];
 }
 
-/** The replicas that a request read, wrote or could reach. */
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. For `reached`, the number of replicas needed. */
+  /** The value read or written. In a `reached` row, the number of replicas needed instead. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** The payment's outcome in its last row; null in other rows. */
+  /** The payment's outcome, set only in the last of that payment's rows; otherwise null. */
   readonly outcome: Outcome | null;
 }
 
@@ -76,7 +77,6 @@ const replicaBox = (seen: Observed, host: string): FigureBox => ({
   value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
 });
 
-/** For each client's latest payment: the replicas it could reach, and how many the mode needs. */
 function reach(seen: Observed): FigureData {
   const hosts = hostsOf(seen);
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
@@ -97,7 +97,6 @@ function reach(seen: Observed): FigureData {
   return { as: 'grid', hosts, rows };
 }
 
-/** The read and write quorums of acknowledged requests, in order of completion. */
 function quorums(seen: Observed): FigureData {
   // Raft has no separate read and write quorums, so draw its majority instead.
   if (
@@ -107,7 +106,8 @@ function quorums(seen: Observed): FigureData {
   )
     return reach(seen);
   const hosts = hostsOf(seen);
-  // Replay with notes on: only they say who acknowledged a write, and lesson runs record none.
+  // Replay the run with protocol events (notes) recorded: only they say which replicas acknowledged a write, and
+  // lesson runs do not record them.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.acts] },
     { notes: true },
@@ -161,7 +161,6 @@ function writes(seen: Observed): FigureData {
   return { as: 'boxes', rows };
 }
 
-/** The number of acknowledged updates at each site, and the merged value once replicas agree. */
 function sum(seen: Observed): FigureData {
   const { sites } = seen.simulation.scenario;
   const changes = requestsIn(seen).filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
@@ -234,7 +233,10 @@ const latency = (runs: readonly Observed[]): FigureData => ({
   })),
 });
 
-/** Computes a figure's data. `before` is called only for kinds that compare two runs. */
+/**
+ * Computes the data for a lesson's diagram. `before` returns the previous run, and is called only for diagrams
+ * that compare two runs.
+ */
 export function figureDataOf(
   kind: FigureKind,
   seen: Observed,

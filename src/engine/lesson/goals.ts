@@ -1,4 +1,3 @@
-/** The conditions of a lesson's steps and exercises. */
 import { allMet, readingsIn } from '../reading/conditions.ts';
 import type { Condition, Exercise, LessonStep, LessonReadings } from './types.ts';
 
@@ -13,11 +12,13 @@ export const conditionsOf = ({ holds = [], bet, exercise }: LessonStep): readonl
   ...(exercise ? askedBy(exercise) : []),
 ];
 
-/** The readings needed to evaluate an exercise's notes and `isReached`. */
 export const readingsFor = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
 ];
 
-/** True if the goal holds and no request is pending. A goal that uses `waiting` may have pending requests. */
+/**
+ * True if the goal's conditions hold and no request is pending. Pending requests are allowed if a condition itself
+ * tests their number (`waiting`).
+ */
 export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

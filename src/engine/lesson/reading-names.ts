@@ -1,8 +1,7 @@
-/** The readings (named values of a run) that lessons can use, each with its subject and unit. */
 import { INVARIANTS } from '../measure/invariants.ts';
 import type { Scenario } from '../scenario/types.ts';
 
-/** `held` is the unit of the key's value, such as rupees for a wallet. */
+/** The unit of a metric used in lessons. `held` means the unit of the key's value, such as rupees for a wallet. */
 export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
 
 export const LESSON_READINGS = {
@@ -38,16 +37,15 @@ export type ReadingKind = keyof typeof LESSON_READINGS;
 
 export interface LessonReading {
   readonly kind: ReadingKind;
-  /** Id of the client, host, site or invariant; '' for a reading of the whole run. */
+  /** Id of the client, host, site or invariant that the metric is about; '' for a metric of the whole run. */
   readonly subject: string;
-  /** True if the reading is taken from the previous run (prefix `before.`). */
+  /** True if the metric is taken from the lesson's previous run (its name has the prefix `before.`). */
   readonly before: boolean;
 }
 
 const BEFORE = 'before.';
 const isKind = (name: string): name is ReadingKind => Object.hasOwn(LESSON_READINGS, name);
 
-/** Parses a reading's name. Returns null if there is no such reading. */
 export function readingOf(name: string): LessonReading | null {
   const before = name.startsWith(BEFORE);
   const own = before ? name.slice(BEFORE.length) : name;
@@ -60,7 +58,6 @@ export function readingOf(name: string): LessonReading | null {
   return isOwned ? { kind: second, subject: first, before } : null;
 }
 
-/** True if the reading's subject exists in the scenario. */
 export function isReadable({ kind, subject }: LessonReading, scenario: Scenario): boolean {
   const { of } = LESSON_READINGS[kind];
   if (of === 'run') return true;

@@ -1,10 +1,9 @@
-/** Derives each lesson step's run and time span, without simulating. */
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
 import type { Lesson, LessonRun, LessonStep } from './types.ts';
 
-/** A run, a time in it, and the service and key in focus (null for the scenario's default). */
+/** A run, a time in it, and the service and key being displayed (null for the scenario's default). */
 export interface RunMoment {
   readonly run: Run;
   readonly until: Micros;
@@ -17,7 +16,7 @@ export type LessonPart = 'see' | 'bet' | 'do' | 'say';
 export interface Scene extends RunMoment {
   readonly from: Micros;
   readonly part: LessonPart;
-  /** The previous run at the time it was replaced; null if there is none. */
+  /** The lesson's previous run, as it was when a step replaced it with this one; null if there is none. */
   readonly before: RunMoment | null;
 }
 
@@ -39,7 +38,10 @@ function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPa
   return isLast && before !== 'see' ? 'say' : before;
 }
 
-/** Returns one scene per step. The learner's exercise interventions do not carry into later steps. */
+/**
+ * Returns the run and time span (`Scene`) of each lesson step. What the learner does in an exercise does not carry
+ * into later steps.
+ */
 export function scenesOf(lesson: Lesson): readonly Scene[] {
   const scenes: Scene[] = [];
   let written = lesson.run;
@@ -47,7 +49,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
     const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    // Add 1 µs: like a user's intervention, it happens just after the displayed time.
+    // Add 1 µs, so that each scripted intervention happens just after the displayed time, as a user's would.
     const own = (step.acts ?? []).map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
     acts = [...(step.again ? [] : acts), ...own];
     written = { ...written, ...step.run };
@@ -64,7 +66,6 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   return scenes;
 }
 
-/** Returns the lesson with a different seed in all its runs. */
 export const withSeed = (lesson: Lesson, seed: number): Lesson => ({
   ...lesson,
   run: { ...lesson.run, seed },

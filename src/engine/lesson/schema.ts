@@ -148,7 +148,6 @@ const lessonSchema = v.strictObject({
 const within = (part: string, { kind, path, parameters }: Problem): Refused =>
   refused(kind, path === '' ? part : `${part}.${path}`, parameters);
 
-/** Replaces inline scenarios and interventions with their validated forms. */
 function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   for (const [index, { run: written }] of [shape, ...shape.steps].entries()) {
     if (typeof written?.scenario !== 'object') continue;
@@ -167,7 +166,6 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   return passed(shape as unknown as Lesson);
 }
 
-/** The keys of `words` that a step uses. */
 export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly string[] =>
   [
     say,
@@ -209,7 +207,6 @@ function checkNames(step: LessonStep, { shown }: Scene, scenario: Scenario): Ref
   return unread === undefined ? null : unknown('', 'reading', unread);
 }
 
-/** Checks that an exercise's `may` entries exist and that they allow its `offers`. */
 function checkFree({ exercise }: LessonStep, scene: Scene, { clients }: Scenario): Refused | null {
   const { may: free, offers = [], answers } = exercise ?? {};
   const names = ['rule', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
@@ -258,7 +255,10 @@ function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Ref
     : unknown('', 'words', unsaid);
 }
 
-/** Validates a lesson without running it. `walkLesson` finds each bet's correct options. */
+/**
+ * Validates a lesson without running it. Finding the correct answers to its prediction questions is left to
+ * `walkLesson`.
+ */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

@@ -1,4 +1,7 @@
-/** The readings that a lesson's names, such as `delhi.answered`, stand for. README.md lists them. */
+/**
+ * Maps the short metric names used in lessons, such as `delhi.answered`, to metric definitions (`Reading`).
+ * README.md lists them.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -6,7 +9,7 @@ import type { Measures } from '../measure/measures.ts';
 import { countOlderThanStated } from '../measure/read-back.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import { sidesNow } from '../reading/replica-view.ts';
-import { operationsOf } from '../reading/select.ts';
+import { selectOperations } from '../reading/select.ts';
 import type { Reading } from '../reading/types.ts';
 import { missingIn } from '../scenario/missing.ts';
 import { moneyIn } from '../scenario/money.ts';
@@ -19,7 +22,6 @@ import type { ReadingValue, LessonReadings } from './types.ts';
 import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
-/** A simulation at its current time, with the service and key that readings refer to. */
 export interface Observed extends ScenarioFocus {
   readonly simulation: Simulation;
   readonly acts: readonly Intervention[];
@@ -33,7 +35,10 @@ function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
 }
 
-/** Captures the simulation for readings. The result is valid until the simulation advances. */
+/**
+ * Captures the simulation's state for evaluating a lesson's metrics. The result is valid until the simulation
+ * advances.
+ */
 export function observe(simulation: Simulation, { run, shown }: RunMoment): Observed {
   const { service, key } = shown ?? lookedIn(simulation.scenario);
   const history = simulation.history.filter((one) => one.service === service);
@@ -41,7 +46,10 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** The CAP proof setup of this run, or else of the previous run. */
+/**
+ * The payment and read that the CAP proof exercise is about, taken from this run, or else from the lesson's
+ * previous run.
+ */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -55,7 +63,10 @@ function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
 const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
 const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
-/** `id` is the client, host or site that the name begins with. */
+/**
+ * Builds the metric for each short name. The second argument is the client, host or site in front of the name,
+ * such as `delhi` in `delhi.answered`.
+ */
 const SHORT_FORMS = {
   sees: (_, client) => ({ measure: 'lastRead', client }),
   told: (_, client) => ({ measure: 'amount', client, ...PAID }),
@@ -112,7 +123,9 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   if (isShortForm(kind)) return valueOf(kind, seen, id);
   switch (kind) {
     case 'says':
-      return operationsOf(simulation, { client: id, operation: 'write' }).at(-1)?.outcome ?? null;
+      return (
+        selectOperations(simulation, { client: id, operation: 'write' }).at(-1)?.outcome ?? null
+      );
     case 'agree':
       return measures.agree;
     case 'dearerMs': {
@@ -123,7 +136,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Unlike the measure `breaches`: of any invariant, for one service, and with no time to converge.
+    // `broken` counts violations of an invariant. Unlike the general `breaches` metric, it takes any invariant,
+    // covers one service and allows no time to converge.
     case 'broken':
       return breaches(
         id as InvariantName,
@@ -136,7 +150,10 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   }
 }
 
-/** Evaluates the named readings; unknown names give null. `before.` names read the previous run. */
+/**
+ * Evaluates the named metrics; unknown names give null. Names that start with `before.` are measured in the
+ * lesson's previous run.
+ */
 export function readAll(
   names: readonly string[],
   seen: Observed,

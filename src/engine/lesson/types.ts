@@ -1,22 +1,26 @@
-/** The lesson format: a run, steps and texts. No field marks a bet's correct option; the run decides. */
+/**
+ * The lesson format: a run, steps and texts. The correct answer to a prediction question (`Bet`) is not stored;
+ * simulating the run decides it.
+ */
 import type { Micros } from '../model.ts';
-import type { Condition, ReadingValue, Values } from '../reading/conditions.ts';
+import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
 import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
 
 export type { Condition, ReadingValue };
 
-/** The values of readings, by name. */
-export type LessonReadings = Values;
+export type LessonReadings = ReadingValues;
 
 type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
 
-/** An intervention without a time. */
 export type LessonIntervention = Untimed<Intervention>;
 /** An intervention with its delay from the start of the step. */
 export type TimedLessonIntervention = LessonIntervention & { readonly after: Micros };
 
 export interface BetOption {
-  /** The label's key in `words`. If absent, the page describes the option's first condition. */
+  /**
+   * The key of the option's label in the lesson's texts (`words`). If absent, the page describes the option's
+   * first condition.
+   */
   readonly say?: string;
   /** The option is correct if all these conditions hold at the end of the step. */
   readonly if: readonly Condition[];
@@ -30,7 +34,7 @@ export interface BetOption {
 }
 
 export interface Bet {
-  /** Text key of the question. If absent, the page names the first reading. */
+  /** Text key of the question. If absent, the page shows the name of the first metric that the options test. */
   readonly ask?: string;
   readonly options: readonly BetOption[];
 }
@@ -44,17 +48,20 @@ export interface Dimension {
 
 export interface Exercise {
   readonly goal: readonly Condition[];
-  /** What the learner may use: intervention kinds, client ids, and `rule` for the mode. Default: all. */
+  /** What the learner may use: intervention kinds, client ids, and `rule` for the consistency mode. Default: all. */
   readonly may?: readonly string[];
   /** Maximum number of interventions. */
   readonly hands?: number;
   readonly hint?: string;
-  /** The first note whose conditions hold in the learner's run replaces the caption. */
+  /** Alternative captions. The first whose conditions hold in the learner's run replaces the step's caption. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
   /** Interventions that get their own button. */
   readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /** If set, the learner chooses the replies of two replicas; see cap-proof.ts. */
+  /**
+   * If set, this is the CAP proof exercise, in which the learner chooses the replies of two replicas; see
+   * cap-proof.ts.
+   */
   readonly answers?: true;
 }
 
@@ -68,24 +75,33 @@ export type FigureKind = (typeof FIGURES)[number];
 /** A diagram of the run at the end of a step. */
 export interface LessonFigure {
   readonly kind: FigureKind;
-  /** The title's key in `words`. */
+  /** The key of the diagram's title in the lesson's texts (`words`). */
   readonly say: string;
-  /** For a figure that compares runs: the `words` keys naming the previous and the current run. */
+  /** For a diagram that compares two runs: the text keys of the names of the previous and the current run. */
   readonly runs?: readonly string[];
 }
 
 export interface LessonStep {
-  /** The caption's key in `words`. If absent, the page describes the step's interventions. */
+  /** The key of the caption in the lesson's texts (`words`). If absent, the page describes the step's interventions. */
   readonly say?: string;
   /** Shows the caption in the largest type that fits. */
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
-  /** Changes to the run from this step on. Without `again`, earlier interventions are replayed. */
+  /**
+   * Changes to the run from this step on. Unless `again` is set, the earlier steps' interventions are replayed in
+   * the changed run.
+   */
   readonly run?: Partial<LessonRun>;
-  /** Start time. Default: the end of the previous step, or the lesson's `starts` with `again`. */
+  /**
+   * Start time. Defaults to the end of the previous step or, if `again` restarts the run, to the lesson's start
+   * time.
+   */
   readonly starts?: Micros;
-  /** The service and key that value labels, phones and readings refer to from this step on. */
+  /**
+   * From this step on, the service and key shown on the map and on the clients' phone screens, and used for
+   * metrics.
+   */
   readonly shown?: ScenarioFocus;
   /** Pauses the simulation until the learner triggers the step's first intervention. */
   readonly gate?: 'hand';
@@ -99,7 +115,10 @@ export interface LessonStep {
   readonly exercise?: Exercise;
 }
 
-/** Texts by key; `title` is the lesson's name. `{reading}` is filled in if the step's `holds` uses it. */
+/**
+ * Texts by key; `title` is the lesson's name. A metric's name in braces is replaced with its value if the step's
+ * `holds` conditions use that metric.
+ */
 export type LessonWords = Readonly<Record<string, string>>;
 
 export interface Lesson {

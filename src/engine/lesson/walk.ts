@@ -1,4 +1,3 @@
-/** Runs a lesson headlessly: each step's readings, the correct bet options, and which settings solve an exercise. */
 import { createSimulation } from '../scenario/create.ts';
 import { isSameExceptInterventions, sameUntil } from '../scenario/same.ts';
 import type { Simulation } from '../scenario/simulation.ts';
@@ -16,7 +15,7 @@ import type { Exercise, FigureKind, Lesson, LessonStep, LessonReadings } from '.
 import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 
-/** Simulates runs up to a given time, reusing the last simulation if it is a prefix of the next. */
+/** Simulates runs up to a given time. Continues the last simulation if the requested run merely extends it. */
 export class LessonRunner {
   private last: { readonly run: Run; readonly simulation: Simulation } | null = null;
 
@@ -39,12 +38,11 @@ export class LessonRunner {
   }
 }
 
-/** Evaluates readings and figures on a step's run and, for comparisons, on the previous run. */
 export class LessonEvaluator {
   private readonly current = new LessonRunner();
   private readonly previous = new LessonRunner();
 
-  /** Evaluates the named readings. `before` is simulated only if a reading needs it. */
+  /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|dearerMs|faultless)/.test(name));
     return readAll(
@@ -67,7 +65,6 @@ export class LessonEvaluator {
   }
 }
 
-/** Data of the CAP proof exercise: every pair of replies, each checked in both worlds. */
 export interface ProofExercise {
   /** Id of the paying client. `asker` is the client who then reads the balance. */
   readonly payer: string;
@@ -79,7 +76,7 @@ export interface StepResult {
   readonly readings: LessonReadings;
   /** True if the step's `holds` conditions are met, so its caption is accurate. */
   readonly holds: boolean;
-  /** Indices of the correct bet options: exactly one in a valid lesson. */
+  /** Indices of the correct answers to the step's prediction question: exactly one in a valid lesson. */
   readonly right: readonly number[];
   readonly hash: string;
   readonly desk: ProofExercise | null;
@@ -110,7 +107,6 @@ export function markStep(
   };
 }
 
-/** Evaluates each step in order. The lesson must have passed `parseLesson`. */
 export function* walkLesson(lesson: Lesson): Generator<StepResult> {
   const evaluator = new LessonEvaluator();
   for (const [index, scene] of scenesOf(lesson).entries())
@@ -123,7 +119,6 @@ export interface SettingsOutcome {
   readonly solves: boolean;
 }
 
-/** Runs the step under every combination of the exercise's settings. */
 export function* trySpace(
   { goal, space = [] }: Exercise,
   scene: Scene,

@@ -75,7 +75,6 @@ export class Ancestry {
     return this.birthOf(version) >= 0;
   }
 
-  /** Returns the `candidates` that are `version` or its ancestors. */
   among(candidates: ReadonlySet<VersionId>, version: VersionId): VersionId[] {
     let oldest = Infinity;
     for (const each of candidates) oldest = Math.min(oldest, this.birthOf(each));
@@ -87,7 +86,6 @@ export class Ancestry {
     return found;
   }
 
-  /** True if `version` is `ancestor` or descends from it. */
   isAncestor(ancestor: VersionId, version: VersionId): boolean {
     if (ancestor === version || ancestor === INITIAL) return true;
     // Fast path: `ancestor` is usually a direct parent.

@@ -1,4 +1,3 @@
-/** Counts operation outcomes overall, by client site, and by each formal definition of availability. */
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
@@ -12,7 +11,6 @@ const NO_OPERATION: OperationId = 0;
 const none = (): Count => ({ answered: 0, closed: 0 });
 const copied = (counts: readonly Count[]): Count[] => counts.map((count) => ({ ...count }));
 
-/** True if the operation got a definite reply in time: `ok` or `declined`. */
 export function isServed(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
 }
@@ -22,7 +20,10 @@ export class AvailabilityMeter {
   private open = 0;
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
-  /** By client: its pending operation. `holding` has that operation's availability `MARK` bits. */
+  /**
+   * By client: the id of its pending operation. `holding` has `MARK` bits for the availability definitions that
+   * count that operation.
+   */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
 
@@ -54,7 +55,8 @@ export class AvailabilityMeter {
     const yes = isServed(record);
     add(this.byPlace, record.place, yes);
     const all = this.holding[record.client]!;
-    // A request that reached no live replica is not counted even as sticky: no system could serve it.
+    // If the request reached no live replica, no system could have served it, so no availability definition counts
+    // it, not even sticky availability.
     const marks = (all & MARK.total) === 0 ? 0 : all;
     this.waiting[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.formal;
@@ -106,7 +108,6 @@ function close(count: Count, yes: boolean): void {
   if (yes) count.answered++;
 }
 
-/** Returns the site with the lowest availability, or null if no operation has finished. */
 export function worstPlace(
   byPlace: readonly Availability[],
 ): { readonly place: number; readonly share: number } | null {
@@ -119,7 +120,6 @@ export function worstPlace(
   return worst;
 }
 
-/** Returns the availability over all sites, or null if no operation has finished. */
 export function overall(byPlace: readonly Availability[]): number | null {
   let yes = 0;
   let closed = 0;

@@ -1,4 +1,3 @@
-/** Records the service-to-service calls made for each client operation, with times, attempts and replies. */
 import { ByOperation } from '../history/by-operation.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
@@ -7,7 +6,6 @@ export interface ServiceCallHop {
   readonly call: OperationId;
   readonly service: string;
   readonly act: string;
-  /** Time of the first attempt. */
   readonly askedAt: Micros;
   readonly attempts: number;
   /** When the call first timed out; null if it never did. */
@@ -16,7 +14,10 @@ export interface ServiceCallHop {
   readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
 }
 
-/** Structural copy of the type of a leader's `called` and `call-returned` notes. */
+/**
+ * The shape of the `called` and `call-returned` events that a Raft leader reports, copied here to avoid importing
+ * the protocol.
+ */
 interface CallNote {
   readonly kind: string;
   readonly id: OperationId;
@@ -29,7 +30,6 @@ interface CallNote {
 export class CallPaths implements Observer {
   private hops = new ByOperation<readonly ServiceCallHop[]>();
 
-  /** Returns an operation's calls in the order in which they were made. */
   of(operation: OperationId): readonly ServiceCallHop[] {
     return this.hops.get(operation) ?? [];
   }
@@ -51,7 +51,10 @@ export class CallPaths implements Observer {
   }
 }
 
-/** Updates a hop with a reply or timeout, or with another attempt if `answer` is undefined. */
+/**
+ * Updates the record of a service-to-service call with a reply or timeout, or with another attempt if `answer` is
+ * undefined.
+ */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
   if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };

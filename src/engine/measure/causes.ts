@@ -1,6 +1,7 @@
 /**
  * Finds why a reply missed a version, from the messages that carried it towards the replying replicas. The first
- * matching reason wins. A fork counts as the later update missing the earlier one.
+ * matching reason wins. If two updates built on the same version, the later one counts as having missed the
+ * earlier.
  */
 import type { Violation } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -36,7 +37,7 @@ interface Outage {
 /** How long a replica may still be suspected as unreachable after the fault has ended. */
 const SUSPICION: Micros = 1_000_000;
 
-/** Each cause kind with the message fates that imply it, in order of precedence. */
+/** Each kind of cause with the message outcomes that imply it, in order of precedence. */
 const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
@@ -53,7 +54,6 @@ interface Candidate {
   readonly dueAt: Micros;
 }
 
-/** A reader, the write that it missed, and the evidence to search. */
 interface Miss {
   readonly reader: OperationRecord;
   readonly write: OperationRecord;
@@ -69,7 +69,6 @@ export class Causes {
   private answers = new ByOperation<Micros>();
   /** When each version first appeared on a replica, which is always its coordinator. */
   private appearances = new ByOperation<Micros>();
-  /** Every outage so far, by slot. */
   private outages: Outage[][];
   /** By write: the replicas that got no hint because they had been down too long. */
   private notHintedFor = new ByOperation<readonly Slot[]>();
@@ -113,7 +112,10 @@ export class Causes {
     return copy;
   }
 
-  /** Called on a mode switch. The old or the new protocol is not Raft, so the service counts as weak. */
+  /**
+   * Called on a switch of protocol. At least one of the two protocols is not Raft, so the service may now have
+   * replied without consensus.
+   */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -148,7 +150,6 @@ export class Causes {
     return this.outages[slot]!.some((outage) => outage.from >= from && outage.from <= to);
   }
 
-  /** Called when the set of cut links changes. */
   cutChanged(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
     this.eras.began(since, labels, cut);
   }
@@ -170,7 +171,6 @@ export class Causes {
     return this.world.slots[slot]!.host;
   }
 
-  /** Returns the cause of a violation that the live checker has just reported. */
   of(
     violation: Violation,
     history: History,
@@ -197,7 +197,6 @@ export class Causes {
     return this.world.services.find(({ name }) => name === service);
   }
 
-  /** Finds why a reader missed a write, considering every replica that replied to it. */
   private missing(miss: Miss): ViolationCause {
     const { reader, write } = miss;
     const slots = this.serviceOf(reader)?.slots ?? [];
@@ -219,7 +218,6 @@ export class Causes {
     return this.answers.get(reader.id) ?? reader.finishedAt;
   }
 
-  /** Finds why the write had not reached one replica, from the messages sent towards it. */
   private causeAt(miss: Miss, slot: Slot): Candidate {
     const { reader, write, carriage: propagation } = miss;
     const answeredAt = this.answeredAt(reader);
@@ -250,7 +248,8 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // An overdue message is in its host's queue, so it is processed no earlier than the reply.
+    // A message still undelivered after its arrival time is in its host's queue, so it is processed no earlier
+    // than the reply was sent.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
@@ -267,7 +266,6 @@ export class Causes {
     return { flight, sender: this.world.slots[from]!.replica };
   }
 
-  /** The link or blocked pair of hosts that dropped the message. */
   private whereDied({ fate, fibre, from, to }: Carrier): Pick<ViolationCause, 'fibre' | 'pair'> {
     if (fate === 'block') return { pair: [this.hostOf(from), this.hostOf(to)] };
     return fate === 'cut' && fibre >= 0 ? { fibre } : {};
@@ -300,7 +298,10 @@ export class Causes {
     return this.missing({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
-  /** Returns a write's origin. After a mode switch, falls back to the replica that the client asked. */
+  /**
+   * Returns a write's coordinator and start time. If these were not recorded because the service still ran Raft,
+   * uses the replica that the client asked.
+   */
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
@@ -308,7 +309,6 @@ export class Causes {
     return this.origins.get(write.id) ?? presumed;
   }
 
-  /** Finds the cause when no message carried the version to the replica. */
   private neverSent(miss: Miss, slot: Slot): ViolationCause {
     const { reader, write } = miss;
     const origin = this.originOf(write);
@@ -321,7 +321,6 @@ export class Causes {
     return this.beaten(miss, slot, reader.seen?.id ?? null);
   }
 
-  /** Finds why the replicas that had the version neither sent it to `slot` nor were asked for it. */
   private outOfReach({ reader, write, carriage: propagation }: Miss, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
@@ -341,14 +340,16 @@ export class Causes {
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // A replica that is reachable again would have received a hint, had one been stored.
+    // The replica is reachable again but was down too long to get a hint. A hint would have brought it the write,
+    // so blame the missing hint.
     const isBack = !others.some((other) => this.areApart(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // No message was dropped, so report the cut links and the unreachable holder instead.
+        // No message was dropped, so report the links that were cut and the replica that had the write but was
+        // unreachable.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
@@ -376,7 +377,10 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** Finds a hold between `slot` and one of `others`, or a pause of any of them, in [`from`, `to`]. */
+  /**
+   * Finds a fault during [`from`, `to`] that held back messages between replica `slot` and one of `others`, or
+   * paused any of them.
+   */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

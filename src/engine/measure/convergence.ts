@@ -15,7 +15,10 @@ import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
-/** A service's convergence target: the highest index (Raft) or newest stamp per key held at T*. */
+/**
+ * What a service's replicas must reach to converge: the highest log index (Raft) or each key's newest timestamp
+ * when measuring began.
+ */
 type Target = {
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -26,7 +29,7 @@ type Target = {
 const QUIET: Micros = 10_000_000;
 /** Number of sequential messages that two replicas need to find and exchange their differences. */
 const SYNC_HOPS = 12;
-/** Message classes whose loss delays convergence. Heartbeats are frequent, so they do not count. */
+/** Message classes whose loss delays convergence. Heartbeats do not count, because the next one soon follows. */
 const SYNC_CLASSES: ReadonlySet<MessageClass> = new Set(['copy', 'repair', 'vote']);
 
 function older(a: Stamp, b: Stamp): boolean {
@@ -36,14 +39,17 @@ function older(a: Stamp, b: Stamp): boolean {
 export class Convergence {
   private readonly world: World;
   private targets: readonly Target[] = [];
-  /** Replicas short of the target, with the number of keys or entries each lacks; null before T*. */
+  /**
+   * Replicas that have not converged, with the number of keys or log entries each lacks; null until measuring
+   * begins.
+   */
   private lagging: Map<Slot, number> | null = null;
   /** When a lagging replica last made progress, or a message needed for convergence was dropped. */
   private lastActivityAt: Micros = 0;
-  /** The longest delay of a message between replicas since T*. */
+  /** The longest delay of a message between replicas since measuring began. */
   private slowest: Micros = 0;
   private cutCount = 0;
-  /** True once a heal or restart has happened, which then defines T*. */
+  /** True once a heal or restart has happened. Convergence is then measured from the last of these. */
   private healed = false;
   private at: Micros | null = null;
 
@@ -56,8 +62,8 @@ export class Convergence {
   }
 
   /**
-   * Since when lagging replicas have waited only for their own repair rounds, allowing for messages in flight.
-   * Null before T*, or if no replica lags.
+   * The time since which lagging replicas have been waiting only for their next repair round, allowing for
+   * messages in flight. Null until measuring begins, or if no replica lags.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -65,7 +71,10 @@ export class Convergence {
       : null;
   }
 
-  /** True if T* was a heal or restart rather than the default of 10 s before the end. */
+  /**
+   * True if convergence is measured from a heal or restart, rather than from the default of 10 s before the end of
+   * the run.
+   */
   get healedBefore(): boolean {
     return this.healed;
   }
@@ -98,7 +107,10 @@ export class Convergence {
     this.begin(now, replicas);
   }
 
-  /** Called on a mode switch. Recomputes any current target for the new protocol. */
+  /**
+   * Called on a mode switch. If convergence is being measured, recomputes the state that replicas must reach under
+   * the new protocol.
+   */
   switched(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.lagging) this.begin(now, replicas);
   }
@@ -109,12 +121,14 @@ export class Convergence {
     this.conclude(now);
   }
 
-  /** True if a replica's step could affect this measure. */
   isTracking(now: Micros): boolean {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /** Called before the events at `now`. Starts measuring if the default T* has passed. */
+  /**
+   * Called before the events at `now`. If nothing has healed, starts measuring convergence 10 s before the end of
+   * the run.
+   */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -169,13 +183,12 @@ export class Convergence {
     if (this.lagging?.size === 0 && this.at === null) this.at = now;
   }
 
-  /** The number of keys or log entries by which a replica is short of the target. */
   private lacking(replica: ReplicaView): number {
     const { state, protocol, service, outdated } = replica;
     const { index, stamps, merged } = this.targets[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
-      // After a mode switch, inherited versions count as lag until they are in the log.
+      // After a switch to Raft, versions from the old protocol count as lag until they are in the log.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }
@@ -220,7 +233,6 @@ function targetOf(replicas: readonly ReplicaView[]): Target {
   return { index, stamps, merged };
 }
 
-/** True if, for every key, all live responsible replicas hold the same version. */
 export function agree(world: World, { replicas }: LiveRunState): boolean {
   return world.services.every(({ slots, keys }) => {
     const live = slots.map((slot) => replicas[slot]!).filter(isLive);

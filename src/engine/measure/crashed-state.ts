@@ -11,7 +11,7 @@ const NOTHING: Held = new Map();
 const NO_SLOTS: readonly Slot[] = [];
 
 export class CrashedState {
-  /** By slot: the versions held at the crash, while the replica is down. */
+  /** By replica index: the versions that the replica held when it crashed. Kept while it is down. */
   private heldAtCrash: Held[] = [];
   /** By version: the replicas that lost it in a crash. */
   private forgotten = new ByOperation<readonly Slot[]>();
@@ -46,7 +46,6 @@ export class CrashedState {
     return this.forgotten.get(version)?.includes(slot) === true;
   }
 
-  /** The versions of `key` that may be on the disks of replicas that are down. */
   versionsOnCrashed(key: Key): VersionId[] {
     return this.heldAtCrash.flatMap((had) => had.get(key) ?? []);
   }

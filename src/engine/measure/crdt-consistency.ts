@@ -1,13 +1,12 @@
 /**
  * Checks CRDT replica state for strong eventual consistency (Shapiro et al. 2011): replicas that merged the same
- * updates show the same value, even when partitioned. Also measures how far a stock fell below zero.
+ * updates show the same value, even when partitioned. Also measures how far a stock counter was oversold.
  */
 import { hashText32 } from '../causality/hash.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, Micros } from '../model.ts';
 import type { World } from './world.ts';
 
-/** Two replicas that merged the same updates but showed different values. */
 export interface CrdtMismatch {
   readonly at: Micros;
   readonly service: string;
@@ -19,13 +18,15 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case of two replicas with the same updates and different values. */
   readonly unlike: CrdtMismatch | null;
-  /** How often a replica reached a set of updates that another had had, allowing a comparison. */
+  /**
+   * Number of comparisons made: how often a replica reached a set of updates that had been seen before on some
+   * replica.
+   */
   readonly compared: number;
-  /** The sum over all stocks of their worst shortfall below zero. */
+  /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;
 }
 
-/** Hash of the value that a replica showed for a given set of updates. */
 interface Observation {
   readonly shown: number;
   readonly slot: Slot;
@@ -40,9 +41,8 @@ export class CrdtConsistencyMeter {
   private least = new Map<string, number>();
   /** Number of comparisons between replicas, keyed by "service/key". */
   private compared = new Map<string, number>();
-  /** By slot: the applied log index at the last check. */
+  /** By replica index: the applied log index at the last check. */
   private readonly applied: number[] = [];
-  /** The first mismatch on any key. */
   unlike: CrdtMismatch | null = null;
 
   constructor(world: World) {
@@ -58,7 +58,6 @@ export class CrdtConsistencyMeter {
     return copy;
   }
 
-  /** Returns the measures over the keys that `has` accepts (default: all). */
   measures(has: (service: string, key: Key) => boolean = () => true): CrdtMeasures {
     const { unlike } = this;
     const sum = (numbers: ReadonlyMap<string, number>): number =>
@@ -86,7 +85,8 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Values without a `mark` come from a log, whose total order is checked separately.
+      // Skip values without a CRDT hash (`mark`): they come from a replicated log, whose total order is checked
+      // separately.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
       // Key by the version vector rather than by `mark`, a hash that may collide within a run.

@@ -1,4 +1,3 @@
-/** Records which links were cut when, for finding the causes of violations. */
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { World } from './world.ts';
@@ -21,12 +20,10 @@ export class CutIntervals {
     this.list = list;
   }
 
-  /** Called when the set of cut links changes. */
   began(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
     this.list = [...this.list, { since, labels, cut: [...cut] }];
   }
 
-  /** Returns the first interval overlapping [`from`, `to`] in which the replicas were partitioned. */
   apart(a: Slot, b: Slot, from: Micros, to: Micros): CutInterval | undefined {
     const [here, there] = [this.world.slots[a]!.site, this.world.slots[b]!.site];
     return this.list.find(

@@ -1,7 +1,7 @@
 /**
  * Computes current divergence and pending hints on demand, in O(replicas x keys). The newest version is the
- * conflict winner among the live responsible replicas (for Raft, the highest applied index). After a mode switch,
- * the current protocol's versions outrank those not yet handed over.
+ * conflict winner among the live responsible replicas (for Raft, the highest applied index). After a switch of
+ * protocol, the new protocol's versions count as newer than the old one's.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -10,13 +10,11 @@ import type { ReplicaDivergence, HintsWaiting } from './measures.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
-/** Maximum number of divergent keys listed individually. */
 const LISTED = 16;
 
 const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
 
-/** Finds, per key, the live responsible replicas that do not hold the newest version. */
 export function divergence(world: World, { replicas }: LiveRunState): ReplicaDivergence {
   const behind = new Set<Slot>();
   const differing: ReplicaDivergence['differing'][number][] = [];
@@ -38,7 +36,10 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
   return { replicas: behind.size, keys: count, differing };
 }
 
-/** Identifies a value. A CRDT uses its `mark`, because its id names only the latest change. */
+/**
+ * Identifies a value. A CRDT uses the hash of all its changes (`mark`), because its id names only the latest
+ * change.
+ */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
 /** Fast path for the usual case: checks agreement without listing each replica's versions. */
@@ -82,7 +83,6 @@ function behindOn(holders: readonly Holder[], key: Key): readonly Slot[] {
   return holders.filter((_, at) => held[at]?.value.id !== newest?.value.id).map(({ slot }) => slot);
 }
 
-/** For a CRDT: the replicas that lack a change which another replica has merged. */
 function lacking(
   holders: readonly Holder[],
   held: readonly (HeldVersion | undefined)[],
@@ -92,7 +92,6 @@ function lacking(
   return holders.flatMap(({ slot }, at) => (dominates(merged[at]!, all) ? [] : [slot]));
 }
 
-/** Counts pending hints by holder and owner, for the keys that `isCounted` accepts. */
 export function hintsWaiting(
   world: World,
   { replicas }: LiveRunState,

@@ -1,4 +1,3 @@
-/** Records when host pairs were blocked or held and hosts were paused, for finding the causes of violations. */
 import type { Micros } from '../model.ts';
 
 export interface FaultInterval {

@@ -1,4 +1,3 @@
-/** Extracts the result of the first Raft election from the replicas' notes. */
 import type { Micros } from '../model.ts';
 
 export interface FirstElection {
@@ -12,7 +11,6 @@ interface Noted {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-/** Returns null if there is no leader yet. */
 export function firstElection(notes: readonly Noted[]): FirstElection | null {
   const won = notes.find(({ note }) => note.kind === 'became-leader');
   if (won === undefined) return null;

@@ -1,8 +1,6 @@
-/** Counts how many recent successful reads were not stale. */
 import type { Micros } from '../model.ts';
 import type { Measures } from './measures.ts';
 
-/** Length of the sliding window for read freshness. */
 export const FRESHNESS_WINDOW: Micros = 10_000_000;
 
 export class FreshnessMeter {

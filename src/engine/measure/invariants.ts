@@ -1,7 +1,6 @@
-/** The invariants that a scenario can list, and their breach counts, derived only from the measures. */
 import type { Measures } from './measures.ts';
 
-/** Each invariant needs a sentence in i18n/. */
+/** When adding an invariant, also add its description in i18n/. */
 export const INVARIANTS = [
   'linearizable',
   'no-double-spend',
@@ -17,10 +16,10 @@ export type InvariantName = (typeof INVARIANTS)[number];
 type Counted = Pick<Measures, 'violations' | 'convergedAt' | 'lostWrites' | 'unlike' | 'belowZero'>;
 
 /**
- * Counts the breaches of an invariant.
+ * Counts the violations of an invariant.
  * `due`: replicas should agree by now (false if the run ends partitioned or before they could sync).
  * `missing`: acknowledged CRDT updates that some replica lacks.
- * `older`: replies older than the age they state.
+ * `older`: replies that are staler than their stated bound.
  * `made`: rupees that banks have created or lost.
  */
 export function breaches(

@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** True if payments made through other services, on keys prefixed with this service, count too. */
+  /** If true, also counts payments sent to other services for this service's accounts (keys named `service:…`). */
   readonly hasFrontServices?: boolean;
   /** @deprecated Like `hasFrontServices`, and adds a `bill` to the measures. */
   readonly isBilled?: boolean;
@@ -28,7 +28,7 @@ const isIn = (
 ): boolean =>
   (asked === service || (hasFrontServices && op.key.startsWith(`${service}:`))) && has(op.key);
 
-/** Restricts the world to the subset's keys, keeping service indices unchanged. */
+/** Restricts the scenario description (`World`) to the subset's keys, keeping service indices unchanged. */
 const worldOf = (world: World, { service, has }: KeySubset): World => ({
   ...world,
   services: world.services.map((each) => ({

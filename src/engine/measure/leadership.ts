@@ -33,7 +33,7 @@ interface Tally {
   readonly gaps: Micros[];
 }
 
-/** Note kinds after which the leader may have changed. */
+/** The kinds of Raft event after which the leader may have changed. */
 const LEADERSHIP_NOTES = new Set([
   'became-leader',
   'stepped-down',
@@ -45,7 +45,6 @@ export class LeadershipMeter implements Observer {
   private readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly reach: ReplicaReachability;
-  /** Indexed by service. */
   private readonly tallies: readonly Tally[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
@@ -70,7 +69,6 @@ export class LeadershipMeter implements Observer {
     throw new Error('leadership is counted for one run, and for no branch of it');
   }
 
-  /** Returns the totals up to `now` for each service that has run Raft. */
   until(now: Micros): readonly Leaders[] {
     return this.tallies.flatMap(({ hadLog, elections, since, gaps }, service) => {
       if (!hadLog) return [];
@@ -88,7 +86,8 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // If a leader is deposed without a visible fault, the gap starts when it was last heard from.
+    // If a leader is deposed without a visible fault, the leaderless period starts when that leader was last heard
+    // from.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

@@ -23,7 +23,6 @@ export class Leases {
     return copy;
   }
 
-  /** Called when a leader serves a read under its lease. */
   trusted(slot: Slot, read: OperationId, { replicas }: LiveRunState): void {
     const { service, replica } = this.world.slots[slot]!;
     const others = this.world.services[service]!.slots.filter((other) => other !== slot);
@@ -35,12 +34,10 @@ export class Leases {
     if (others.some((other) => termOf(other) > termOf(slot))) this.expiredReads.set(read, replica);
   }
 
-  /** Returns the replica that served this read after its lease had expired by other clocks, if any. */
   answeredBy(read: OperationId): ReplicaId | undefined {
     return this.expiredReads.get(read);
   }
 
-  /** True if the follower's clock outpaces the leader's by more than the drift bound allows. */
   private outruns(follower: Slot, leader: Slot): boolean {
     const { slots, services } = this.world;
     const { service, drift } = slots[leader]!;

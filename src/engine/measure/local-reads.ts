@@ -8,7 +8,6 @@ import type { FaultInterval } from './fault-intervals.ts';
 import type { ViolationCause } from './measures.ts';
 import type { World } from './world.ts';
 
-/** The faults of the run so far. */
 interface Faults {
   readonly eras: CutIntervals;
   blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): FaultInterval | undefined;

@@ -24,7 +24,6 @@ import type { LiveRunState, World } from './world.ts';
 const NONE: readonly VersionId[] = [];
 const NO_SLOTS: readonly Slot[] = [];
 
-/** A service's latest mode switch. */
 interface Switched {
   readonly at: Micros;
   readonly agreesBy: AgreesBy;
@@ -32,13 +31,12 @@ interface Switched {
 
 export class LostWrites {
   private readonly world: World;
-  /** The replicas of each tracked service, by service name. */
   private slots: ReadonlyMap<string, readonly Slot[]>;
   private switches: ReadonlyMap<string, Switched> = new Map();
   private ancestry = new Ancestry();
-  /** By slot: the version of each key after the replica's last step. */
+  /** By replica index: the version of each key after the replica's last step. */
   private held: Map<Key, VersionId>[];
-  /** By slot: true if the replica's last step ran under Raft. */
+  /** By replica index: true if the replica's last step ran under Raft. */
   private wasLogged: boolean[] = [];
   private crashedState = new CrashedState();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
@@ -46,8 +44,8 @@ export class LostWrites {
   /** Acknowledged writes with no copy or descendant on a live replica. They may still reappear. */
   private suspects = new Map<Key, Set<VersionId>>();
   /**
-   * The suspects to re-evaluate. The others are skipped until something relevant changes, because hundreds may be
-   * waiting for hints during a partition.
+   * The possibly lost writes to re-evaluate. The others are skipped until something relevant changes, because
+   * hundreds may be waiting for hints during a partition.
    */
   private toRecheck = new Set<VersionId>();
   private found = new ChunkedList<LostWrite>();
@@ -83,13 +81,19 @@ export class LostWrites {
     return copy;
   }
 
-  /** Called when a client invokes an operation. Only blind writes descend from the whole session. */
+  /**
+   * Called when a client invokes an operation. For a blind write, records that it descends from everything the
+   * client has seen.
+   */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.begin(record.id, record.client, record.op.key);
   }
 
-  /** Called before a coordinator processes a request. `there`: the coordinator, or else the key's owners. */
+  /**
+   * Called before a coordinator processes a request. `there` is the coordinator if it stores the key, or else the
+   * key's owners.
+   */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
     // A retry through a second coordinator adds parents to a version that already exists.
     const isAgain = this.ancestry.isBorn(id);
@@ -132,7 +136,6 @@ export class LostWrites {
     for (const slot of slots) this.stepped(slot, watched, null);
   }
 
-  /** Starts tracking a service that has run Raft until now. */
   private adopt(slots: readonly Slot[], { replicas, history }: LiveRunState): void {
     learnLog(this.ancestry, history, (write) => this.slotsOf(write) === slots);
     const held = slots.flatMap((slot) => {
@@ -153,7 +156,7 @@ export class LostWrites {
     }
   }
 
-  /** Called on a restart. Rechecks all suspects, since the disk may not have kept them. */
+  /** Called on a restart. Rechecks all possibly lost writes, since the replica's disk may not have kept them. */
   restarted(slot: Slot, watched: LiveRunState): void {
     this.stepped(slot, watched, null);
     this.crashedState.restarted(slot, this.held[slot]!, this.ancestry);
@@ -188,8 +191,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip versions written by service-to-service calls, which a log protects, and keys for which this replica
-      // is not responsible.
+      // Skip versions written by service-to-service calls, which go through Raft and cannot be lost, and keys that
+      // this replica does not own.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -226,14 +229,16 @@ export class LostWrites {
     return true;
   }
 
-  /** Records a new version's timestamp and parent, taken from a replica that holds it. */
   private describeBirth(born: HeldVersion | undefined, version: VersionId): void {
     if (born?.value.id !== version) return;
     this.stamps.set(version, born.stamp);
     if (born.seen) this.ancestry.descends(version, born.seen.id);
   }
 
-  /** Re-evaluates the suspects marked for a recheck. Call after any event that may affect one. */
+  /**
+   * Decides whether the possibly lost writes in `toRecheck` are really lost. Call after any event that may affect
+   * one.
+   */
   settle(now: Micros, watched: LiveRunState, propagation: Propagation, causes: Causes): void {
     if (this.toRecheck.size > 0) this.decide(now, watched, propagation, causes);
   }
@@ -255,7 +260,8 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // Not lost yet: after a restart, a payment may build on it before the newer version arrives.
+      // The write is not lost while a crashed replica has it: after the restart, a payment may build on it before
+      // the newer version arrives.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -265,13 +271,16 @@ export class LostWrites {
     }
   }
 
-  /** After `version` is replaced on a replica, suspects it and its ancestors unless they survive elsewhere. */
+  /**
+   * After `version` is replaced on a replica, marks it and its ancestors as possibly lost, unless they survive
+   * elsewhere.
+   */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Stop at a lost write: its ancestors were already suspected along with it.
+      // Stop at a write already found lost: its ancestors were marked as possibly lost along with it.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -294,8 +303,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica's version of a key changes. If it is the only holder, clears the suspects that `version`
-   * descends from. Rechecks suspects older than every replica's version.
+   * Called when a replica's version of a key changes. If no other replica has `version` yet, its ancestors are no
+   * longer possibly lost. Possibly lost writes older than every replica's version are rechecked.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -309,7 +318,6 @@ export class LostWrites {
       if (this.stamps.beats(oldest, suspect)) this.toRecheck.add(suspect);
   }
 
-  /** Marks all suspects of a key for a recheck. */
   private recheckKey(key: Key): void {
     for (const version of this.suspects.get(key) ?? []) this.toRecheck.add(version);
   }
@@ -318,7 +326,6 @@ export class LostWrites {
     return this.slots.get(write.service) ?? NO_SLOTS;
   }
 
-  /** The versions of a key on the live responsible replicas. */
   private holders(slots: readonly Slot[], key: Key): VersionId[] {
     return slots.map((slot) => this.held[slot]!.get(key)).filter((held) => held !== undefined);
   }
@@ -335,7 +342,6 @@ export class LostWrites {
     return false;
   }
 
-  /** True if a replica that is down held the write or a descendant when it crashed. */
   private isOnCrashedReplica({ id, op }: OperationRecord): boolean {
     const had = this.crashedState.versionsOnCrashed(op.key);
     return had.some((version) => this.ancestry.isAncestor(id, version));
@@ -350,7 +356,7 @@ export class LostWrites {
     if (propagation.of(write.id).some(({ fate }) => fate === 'flying')) return true;
     return this.slotsOf(write).some((slot) => {
       const { state, protocol } = watched.replicas[slot]!;
-      // Search from the end: a suspect's hint is usually among the newest.
+      // Search from the end: the hint for a possibly lost write is usually among the newest.
       return (
         !state || protocol.hintsFor(state).findLast((hint) => hint.version.value.id === write.id)
       );
@@ -395,10 +401,10 @@ export class LostWrites {
     // A write that finished before this one began can have won only through clock skew.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if the winner was built on a replica that had lost this write in one.
+    // Blame a crash if the winning write was built on a replica that had lost this write in a crash.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write that no replica ever held lost to a later timestamp at its coordinator.
+    // If no replica ever held the write, its coordinator discarded it for a version with a later timestamp.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -1,5 +1,3 @@
-/** Stores the `MARK` bits of each operation in the history. */
-
 const CHUNK_BITS = 11;
 const CHUNK = 1 << CHUNK_BITS;
 
@@ -9,7 +7,7 @@ export class OperationMarks {
   /** By chunk: true if no clone shares it, so it can be written in place. */
   private owns: boolean[] = [];
 
-  /** A snapshot of the marks, indexed by position in the history. */
+  /** A snapshot of each operation's flag bits (`MARK`), indexed by position in the history. */
   get bytes(): Uint8Array {
     const bytes = new Uint8Array(this.length);
     this.chunks.forEach((chunk, i) =>
@@ -18,14 +16,12 @@ export class OperationMarks {
     return bytes;
   }
 
-  /** Adds an entry for a newly invoked operation. */
   began(): void {
     if (this.length++ % CHUNK > 0) return;
     this.owns[this.chunks.length] = true;
     this.chunks.push(new Uint8Array(CHUNK));
   }
 
-  /** Sets mark bits on the operation at `position` in the history. */
   add(position: number, marks: number): void {
     const { chunks, owns } = this;
     const chunk = position >> CHUNK_BITS;

@@ -48,7 +48,6 @@ const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
   readonly world: World;
-  /** Replica slots by service name. */
   private readonly slots: ReadonlyMap<string, readonly Slot[]>;
   private watched: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
@@ -56,9 +55,9 @@ export class Measurer implements Observer {
   private stalenessMeter = new StalenessMeter();
   private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
-  /** Null if no service can miss a write. */
+  /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Same as `missed` once it needs to see every operation and message; null until then. */
+  /** Null until `missed` needs to see every operation and message; from then on the same object. */
   private activeMissed: MissedWrites | null;
   /** Null if the scenario has no CRDT keys. */
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -126,7 +125,6 @@ export class Measurer implements Observer {
     return this.staleReads.get(read);
   }
 
-  /** Returns a client's status for each session guarantee. */
   session(client: ClientId): SessionStatus {
     return this.sessions.finish().status(client);
   }
@@ -164,7 +162,7 @@ export class Measurer implements Observer {
     return this.missed?.lost ?? NONE_LOST;
   }
 
-  /** When the replicas converged after the last heal; null if they have not, or nothing was healed. */
+  /** When the replicas converged after the last heal; null if they have not, or no fault was healed. */
   get reunitedAt(): Micros | null {
     return this.convergence.healedBefore ? this.convergence.convergedAt : null;
   }
@@ -197,7 +195,6 @@ export class Measurer implements Observer {
     };
   }
 
-  /** Returns the CRDT measures for the keys that `has` accepts. */
   merged(has: (service: string, key: Key) => boolean): Partial<Measures> {
     return this.crdtMeter?.measures(has) ?? {};
   }
@@ -305,7 +302,10 @@ export class Measurer implements Observer {
     this.turnEpoch(before);
   }
 
-  /** Called on a mode switch. Starts a new epoch, so that each mode's guarantees are checked separately. */
+  /**
+   * Called on a switch of consistency mode. Starts a new checking period (epoch), so that each mode's guarantees
+   * are checked separately.
+   */
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
@@ -332,7 +332,6 @@ export class Measurer implements Observer {
     if (!this.world.merges?.(event.service, event.key)) this.checkRegister(event, record);
   }
 
-  /** Runs the checks that apply only to registers: staleness, sessions and linearizability. */
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
@@ -341,7 +340,8 @@ export class Measurer implements Observer {
     const sinceSwitch = later ? later.push(event) : inAll;
     // If the whole run is linearizable, so is the part since the switch.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Either checker may find what the other misses, because each resets after a violation.
+    // Take a violation from either the since-switch or the whole-run checker. Each resets after a violation, so
+    // each may find what the other misses.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
@@ -380,7 +380,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** Starts a new epoch if the replicas have just converged after a heal. */
+  /** Starts a new checking period (epoch), with a fresh verdict, if the replicas have just converged after a heal. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;
@@ -394,7 +394,6 @@ export class Measurer implements Observer {
     return verdicts.includes('violated') ? 'violated' : 'ok';
   }
 
-  /** The live replicas of the same service that `slot` can reach now, including itself. */
   reachedFrom(slot: Slot): readonly ReplicaView[] {
     return this.reach.from(slot, this.attached().replicas);
   }

@@ -9,17 +9,20 @@ export type CauseKind =
   'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
-  /** For `cut` with a `flight`: index of the link on which the message was dropped. */
+  /** For a `cut` that dropped a message (`flight`): index of the link on which it was dropped. */
   readonly fibre?: number;
-  /** For `cut` without a `flight`: indices of the links that were cut at the time. */
+  /** For a `cut` that dropped no message: indices of the links that were cut at the time. */
   readonly cut?: readonly number[];
   /** For `cut` with no message sent: a replica that had the version but could not reach the reader's. */
   readonly holder?: ReplicaId;
   /** For `lag`: how late the version was. */
   readonly lag?: Micros;
-  /** For `cut` caused by a block: the host indices (from, to). Replaces `fibre` and `cut`. */
+  /**
+   * For a `cut` caused by blocked traffic between two hosts: their indices (from, to). Set instead of `fibre` and
+   * `cut`.
+   */
   readonly pair?: HostPair;
-  /** For `lag`: set if the message had arrived but was waiting at a held pair or a paused host. */
+  /** For `lag`: set if the message had arrived but was held back by a fault or waiting at a paused host. */
   readonly waited?: 'held' | 'paused';
   /** For `skew` under Raft: a deposed leader served the read because its lease seemed valid. */
   readonly lease?: true;
@@ -35,7 +38,7 @@ export interface ViolationCause {
 }
 export interface FoundViolation extends Violation {
   readonly cause: ViolationCause;
-  /** Set if the violation conflicts only with operations from before a mode switch. */
+  /** Set if this is a violation only when operations from before a switch of consistency mode are included. */
   readonly inherited?: true;
 }
 
@@ -68,7 +71,6 @@ export interface Period {
   readonly byPlace: readonly Availability[];
 }
 
-/** Totals for the operations that ended in one second of the run. */
 export interface SecondSummary {
   /** Start of the second. */
   readonly at: Micros;
@@ -88,14 +90,16 @@ export interface MeterSample {
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /** Live replicas behind the newest version; `keys` counts divergent keys. From replica state. */
+  /**
+   * Number of live replicas behind the newest version; `keys` counts divergent keys. Read from replica state, not
+   * from the history.
+   */
   readonly behind: number;
   readonly keys: number;
   /** `behind` by service name, if the scenario has several services. */
   readonly behindByService?: Readonly<Record<string, number>>;
 }
 
-/** Evenly spaced samples of the run so far, bounded in number for charting. */
 export interface MeterSamples {
   /** Sample interval in microseconds. Doubles whenever there are too many samples. */
   readonly every: Micros;
@@ -134,7 +138,7 @@ export interface StaleSummary {
   readonly latest: readonly StaleRead[];
 }
 
-/** How much the replicas differ right now. From replica state. */
+/** How much the replicas differ right now. Read from replica state, not from the history. */
 export interface ReplicaDivergence {
   /** Number of live replicas that lack the newest version of a key they are responsible for. */
   readonly replicas: number;
@@ -148,14 +152,16 @@ export interface ReplicaDivergence {
   }[];
 }
 
-/** The number of hints stored at `holder` for the unreachable `owner`. From replica state. */
+/**
+ * The number of hints stored at `holder` for the unreachable `owner`. Read from replica state, not from the
+ * history.
+ */
 export interface HintsWaiting {
   readonly holder: Slot;
   readonly owner: Slot;
   readonly count: number;
 }
 
-/** All measures of a run at one moment. */
 export interface Measures extends Partial<CrdtMeasures> {
   readonly operations: {
     invoked: number;
@@ -166,7 +172,7 @@ export interface Measures extends Partial<CrdtMeasures> {
   };
   /** Availability over the whole run, by the client's site index. */
   readonly byPlace: readonly Availability[];
-  /** All reachability periods so far. The last is the current one. */
+  /** The run so far, split into periods in which the same sites can reach each other. The last is the current one. */
   readonly periods: readonly Period[];
   /** The seconds in which an operation ended. The last may be incomplete. */
   readonly seconds: readonly SecondSummary[];
@@ -201,8 +207,8 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   /**
-   * Since when lagging replicas have waited only for their own repair rounds. Null if no replica lags, or a fault
-   * separates them.
+   * The time since which lagging replicas have been waiting only for their next repair round. Null if no replica
+   * lags, or a fault separates them.
    */
   readonly stuckSince: Micros | null;
   /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */

@@ -24,7 +24,6 @@ import type { LostWrite, ViolationCause } from './measures.ts';
 import type { Stamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
 
-/** The fields of a replica's note that may name versions or an operation. */
 export interface VersionNote {
   readonly kind: string;
   readonly id?: unknown;
@@ -40,7 +39,6 @@ export class MissedWrites {
   private lostWrites: LostWrites;
   /** The version-carrying message just delivered, until its replica has processed it. */
   private arriving: Flight | null = null;
-  /** Indices of the services that have switched protocol. */
   private switchedOver: ReadonlySet<number> = new Set();
 
   constructor(world: World) {
@@ -157,7 +155,8 @@ export class MissedWrites {
     const { kind } = note;
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     if (kind === 'local-read') this.causes.localReads.answered(note.id as OperationId, slot, now);
-    // A handoff is noted only after the step that deleted the hints, so recheck them now.
+    // A hinted handoff is reported only after the step that deleted its hints, so recheck now whether their writes
+    // are lost.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
     const version = note.version as VersionId;
@@ -210,7 +209,7 @@ export class MissedWrites {
     return this.world.services[service]!.agreesBy === 'versions' || this.switchedOver.has(service);
   }
 
-  /** After a message is processed, records whether the versions it carried won at the destination. */
+  /** After a replica processes a message, records whether it kept the versions that the message carried. */
   private land(now: Micros, slot: Slot, flight: Flight, { replicas, history }: LiveRunState): void {
     const { state, protocol } = replicas[slot]!;
     this.lostWrites.ended(flight.carries, history);
@@ -225,7 +224,6 @@ export class MissedWrites {
     }
   }
 
-  /** Called when messages or hints that carried these versions are gone. */
   private ended(now: Micros, versions: readonly VersionId[], watched: LiveRunState): void {
     this.lostWrites.ended(versions, watched.history);
     this.settle(now, watched);

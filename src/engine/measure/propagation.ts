@@ -10,7 +10,7 @@ import type { Micros, VersionId } from '../model.ts';
 /** `arrived`: processed at the destination. `beaten`: processed, but the replica kept another version. */
 export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
 
-/** A message's wait at its destination, until a held pair of hosts is released or the host resumes. */
+/** A message's wait at its destination, until a `hold` fault between the two hosts ends or the paused host resumes. */
 export interface Wait {
   readonly why: 'held' | 'paused';
   readonly since: Micros;
@@ -41,13 +41,20 @@ interface Carried {
 }
 
 /**
- * Compact form, a tenth of the size, for the usual case in which all messages arrived on time. Per message: both
- * ends and the flags in one integer, `dueAt`, then the fields that the flags add.
+ * Compact form of a version's message records, a tenth of the size, for the usual case in which all arrived on
+ * time. Per message: sender, receiver and flags in one integer, then `dueAt`, then any fields that the flags
+ * announce.
  */
 type Packed = readonly number[];
-/** Flag: `flight` and `sentAt` follow. Otherwise they are the previous id + 1 and the same time. */
+/**
+ * Flag in a packed record: the message's id and send time follow. Without it, they are the previous message's id +
+ * 1 and send time.
+ */
 const HAS_ID_AND_TIME = 1;
-/** Flag: the winning version's client and ordinal follow (its id is too big for a small integer). */
+/**
+ * Flag in a packed record: the receiver kept another version, whose client and ordinal follow (its id is too big
+ * for a V8 small integer).
+ */
 const BEATEN = 2;
 const FLAGS = 4;
 /** Upper bound on the number of replicas. */
@@ -63,7 +70,7 @@ function pack(carriers: readonly Carrier[]): Packed {
     const { flight, from, to, sentAt, dueAt, beatenBy } = carrier;
     const isApart = last?.flight !== flight - 1 || last.sentAt !== sentAt;
     const flags = (isApart ? HAS_ID_AND_TIME : 0) + (beatenBy === null ? 0 : BEATEN);
-    // A single float element would double the size of the whole array.
+    // Keep every element a small integer: in V8, a single float would double the size of the whole array.
     numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(dueAt));
     if (isApart) numbers.push(unboxed(flight), unboxed(sentAt));
     if (beatenBy !== null) numbers.push(unboxed(clientOf(beatenBy)), unboxed(ordinalOf(beatenBy)));
@@ -96,7 +103,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Messages remembered per version and destination: the first ones and the latest. */
+/** Number of messages remembered per version and destination. Beyond it, the earliest ones and the latest are kept. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -110,7 +117,6 @@ export class Propagation {
     return 'pen' in known ? known.carriers : unpack(known);
   }
 
-  /** True if the latest loss in either direction between two replicas was in [`from`, `to`]. */
   lostBetween(a: Slot, b: Slot, from: Micros, to: Micros): boolean {
     return [`${a}/${b}`, `${b}/${a}`].some((pair) => {
       const at = this.losses.get(pair);
@@ -127,7 +133,6 @@ export class Propagation {
     }
   }
 
-  /** Records that the destination processed the message and now holds version `held` of the key. */
   arrived(flight: Flight, version: VersionId, at: Micros, held: VersionId): void {
     const { carriers } = this.writable(version);
     const carrier = latestOf(carriers, flight.id);
@@ -165,7 +170,6 @@ export class Propagation {
     return copy;
   }
 
-  /** Returns the mutable record of this message. */
   private carrier(version: VersionId, { id }: Flight): Carrier | undefined {
     return latestOf(this.writable(version).carriers, id);
   }

@@ -15,7 +15,6 @@ export class ExactQuantiles {
     this.numbers.push(value);
   }
 
-  /** Returns the nearest-rank quantile `share`, or null if there are no values. */
   quantile(share: number): number | null {
     if (this.sorted.length < this.length) this.sort();
     return nearestRankQuantile(this.sorted, share);

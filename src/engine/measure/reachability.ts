@@ -11,7 +11,7 @@ export class ReplicaReachability {
   labels: readonly number[];
   /** Host pairs that are blocked or held, as "fault from/to". */
   private readonly parted: Set<string>;
-  /** By slot: the cached result of `from`, cleared on every fault. */
+  /** By replica index: the replicas that it can reach, as cached by `from`. Cleared on every fault. */
   private known: (readonly ReplicaView[] | undefined)[] = [];
 
   constructor(world: World, original?: ReplicaReachability) {
@@ -44,7 +44,6 @@ export class ReplicaReachability {
     this.known = [];
   }
 
-  /** The live replicas of the same service that `slot` can reach now, including itself. */
   from(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
     return (this.known[slot] ??= this.search(slot, replicas));
   }

@@ -1,4 +1,3 @@
-/** Computes read staleness from a finished history. */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { asOf } from '../history/as-of.ts';
@@ -6,7 +5,6 @@ import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
 
-/** Returns the staleness of each successful read. */
 export function stalenessOf(
   records: readonly OperationRecord[],
 ): ReadonlyMap<OperationId, Staleness> {
@@ -21,7 +19,6 @@ export function stalenessOf(
   return behind;
 }
 
-/** Counts replies that were staler than the age they stated. */
 export function countOlderThanStated(records: readonly OperationRecord[]): number {
   const behind = stalenessOf(records);
   return records.filter((record) => {
@@ -31,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Returns how many newer acknowledged writes each follow-up read missed, grouped by its delay after the write.
- * `afterOf` gives a client's delay, or undefined if it follows no writer.
+ * For reads scheduled a fixed delay after another client's write, returns how many newer acknowledged writes each
+ * missed, grouped by delay. `afterOf` gives a client's delay, or undefined if it makes no such reads.
  */
 export function readBack(
   records: readonly OperationRecord[],

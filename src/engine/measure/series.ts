@@ -1,4 +1,3 @@
-/** Data for the live charts: availability by partition side, and totals per second. */
 import { SECOND } from '../model.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -14,7 +13,6 @@ interface Count {
   closed: number;
 }
 
-/** Running totals for the current second. */
 interface OpenSecond {
   readonly at: Micros;
   violations: number;
@@ -22,7 +20,10 @@ interface OpenSecond {
   readonly requests: (Count & { readonly period: number; readonly side: number })[];
 }
 
-/** The current reachability period. A side's id is its lowest site index. */
+/**
+ * The current period, during which the same sites can reach each other. A partition side's id is its lowest site
+ * index.
+ */
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];
@@ -135,7 +136,7 @@ export class SeriesMeter {
     return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
   }
 
-  /** The side of the replica that the client asked, or the client's own side if it has no replica. */
+  /** The partition side of the replica that the client asked, or the client's own side if that side has no replica. */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;
     if (sides.length === 1) return sides[0]!;
@@ -154,7 +155,10 @@ export class SeriesMeter {
   }
 }
 
-/** Recomputes the series for a subset of operations and violations, over the whole run's periods. */
+/**
+ * Recomputes the per-period and per-second counts for a subset of operations and violations, keeping the whole
+ * run's periods.
+ */
 export function subsetSeries(
   world: World,
   periods: readonly Period[],

@@ -10,7 +10,7 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Null means that the version has no stamp yet and a pending check relies on that. */
+  /** Timestamps by version. Null means that the version has none yet, and a pending session check relies on that. */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded stamp changes. Not cloned. */
   beforeChange: (() => void) | null = null;

@@ -1,4 +1,3 @@
-/** Running totals of latency, messages and stale reads. */
 import type { OperationRecord } from '../history/history.ts';
 import type { OperationId } from '../model.ts';
 import { ExactQuantiles } from './quantiles.ts';

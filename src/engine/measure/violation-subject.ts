@@ -1,4 +1,3 @@
-/** The operation that a violation is about, and the version that it should have seen. */
 import type { Violation } from '../checker/verdict.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -13,7 +12,6 @@ interface ViolationSubject {
 /** Compares two versions by timestamp: negative if `a` is older, undefined if either is unknown. */
 export type OrderOf = (a: VersionId, b: VersionId) => number | undefined;
 
-/** Returns the operation that missed a version, and that version. */
 export function readerOf(
   violation: Violation,
   history: History,
@@ -44,7 +42,7 @@ export function readerOf(
   return { reader: history.operation(violation.blame), missed: second };
 }
 
-/** For two versions observed since the previous violation: the reader of the older one missed the other. */
+/** For two conflicting versions, returns the operation that read the older one and the newer version that it missed. */
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,

@@ -1,4 +1,3 @@
-/** The measures' view of a scenario, with names resolved to indices. */
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
@@ -8,7 +7,6 @@ export interface World {
   /** Number of sites. `fibres` gives the two sites of each link. */
   readonly sites: number;
   readonly fibres: readonly { readonly a: number; readonly b: number }[];
-  /** One entry per replica, indexed by slot. */
   readonly slots: readonly {
     readonly service: number;
     readonly replica: number;
@@ -26,7 +24,7 @@ export interface World {
     /** The clock drift that leases tolerate, in microseconds per second. */
     readonly driftBound: number;
   }[];
-  /** By client: the replica slot that its requests go to. */
+  /** By client: the run-wide index of the replica that its requests go to. */
   readonly clientSlots: readonly Slot[];
   /**
    * True for keys that merge or store each change separately, to which register checks do not apply. Null if the

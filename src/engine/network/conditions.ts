@@ -2,9 +2,9 @@
  * Link conditions other than cuts: loss, extra delay and storms. All are looked up by the time a message enters
  * the link, so replanning a route gives the same result and a storm needs no end event.
  *
- * A storm multiplies delay by `STORM_SLOWER` and capacity by `STORM_BANDWIDTH`, and adds `STORM_LOSS` to the loss
- * rate. The link also flaps: it drops everything in a random `FLAP_SHARE` of its `FLAP_WINDOW`s. Flaps are too
- * short for routing tables to notice.
+ * A storm is a temporary fault that multiplies delay by `STORM_SLOWER` and capacity by `STORM_BANDWIDTH`, and adds
+ * `STORM_LOSS` to the loss rate. The link also flaps: it drops everything in a random `FLAP_SHARE` of its
+ * `FLAP_WINDOW`s. Flaps are too short for routing tables to notice.
  */
 import { purpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
@@ -14,13 +14,15 @@ import type { Micros } from '../model.ts';
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/** Flap windows are counted from time 0, so that every mode sees the same flaps. */
+/**
+ * A link in a storm is down during random windows of this length. They are counted from time 0, so that every
+ * consistency mode sees the same outages.
+ */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 
 const FLAP = purpose('flap');
 
-/** A link's loss rate and extra delay from time `since` on. */
 interface Setting {
   readonly since: Micros;
   readonly loss: number;
@@ -32,7 +34,6 @@ interface Storm {
 }
 
 export class Conditions {
-  /** By link: the loss rate and extra delay at the start of the run. */
   private readonly initial: readonly Setting[];
   /** By link: the changes so far, oldest first. The inner lists are immutable, so clones share them. */
   private readonly settings: (readonly Setting[])[];
@@ -79,13 +80,11 @@ export class Conditions {
     return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
   }
 
-  /** Probability that a message entering the link at `enter` is lost. */
   loss(fibre: number, enter: Micros): number {
     const { loss } = this.setting(fibre, enter);
     return this.isStormy(fibre, enter) ? Math.min(1, loss + STORM_LOSS) : loss;
   }
 
-  /** True if a storm has the link down at time `enter`. */
   flaps(fibre: number, enter: Micros, draws: KeyedRandom): boolean {
     if (!this.isStormy(fibre, enter)) return false;
     const window = Math.floor(enter / FLAP_WINDOW);

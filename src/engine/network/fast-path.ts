@@ -1,8 +1,8 @@
 /**
  * Fast path for the usual route without faults: only the arrival time is computed. If a message is later rendered
- * or hit by a cut, its legs are rebuilt from the same random draws.
+ * or hit by a cut, its per-link times are rebuilt from the same random draws.
  */
-import { sample } from '../kernel/delay.ts';
+import { sampleDelay } from '../kernel/delay.ts';
 import type { Delay } from '../kernel/delay.ts';
 import { keyedDraw, setKey } from '../kernel/random.ts';
 import type { Leg } from '../kernel/ports.ts';
@@ -23,9 +23,9 @@ export interface FastPathHop {
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
-/** Samples a hop's delay for the message last passed to `drawFor`. */
+/** Samples the delay on one link for the message last passed to `drawFor`. */
 const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
-  unboxed(Math.max(1, sample(delay, keyedDraw(prefix))) + remote);
+  unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
 
 export class FastPath implements RouteResolver {
   private readonly hops: readonly FastPathHop[];
@@ -34,7 +34,6 @@ export class FastPath implements RouteResolver {
     this.hops = hops;
   }
 
-  /** Total delay from sender to receiver; 0 if the route has no legs. */
   duration(transit: Transit): Micros {
     const { hops } = this;
     let time = transit.accessBefore + transit.accessAfter;

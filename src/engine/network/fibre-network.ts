@@ -60,7 +60,6 @@ export class FibreNetwork implements Network {
   /** Cache of fault-free paths, cleared when a link changes. Null if a path needs full planning. */
   private fastPaths: (FastPath | null | undefined)[];
   private readonly conditions: Conditions;
-  /** True if any link duplicates messages. */
   private readonly hasDuplication: boolean;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
@@ -114,7 +113,6 @@ export class FibreNetwork implements Network {
     this.fastPaths = new Array<FastPath>(this.table.length);
   }
 
-  /** Plans the route leg by leg, including any loss or cut on the way. */
   private plan(now: Micros, transit: Transit, draws: KeyedRandom): void {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
@@ -186,7 +184,8 @@ export class FibreNetwork implements Network {
     let changed = false;
     this.position.forEach((where, fibre) => {
       const isCut = where === WHOLE ? 0 : 1;
-      // Ignore changes more recent than `detectionDelay`; one undone within it is never noticed.
+      // Routing ignores cuts and heals more recent than `detectionDelay`, so a change undone within that time is
+      // never noticed.
       if (this.known[fibre] === isCut || this.changedAt[fibre]! + this.spec.detectionDelay > now)
         return;
       this.known[fibre] = isCut;
@@ -218,7 +217,6 @@ export class FibreNetwork implements Network {
     this.predictDrop(transit, now, draws);
   }
 
-  /** Appends the legs from site `from`, reached at time `at`, to the destination. */
   private completeRoute(
     transit: Transit,
     before: readonly Leg[],
@@ -245,12 +243,11 @@ export class FibreNetwork implements Network {
     transit.dueAt = time;
   }
 
-  /** The links from one site to another under the current routing table. */
   private pathBetween(from: number, to: number): LinkPath {
     const row = to * this.spec.sites;
     const known = this.pathCache[row + from];
     if (known) return known;
-    // If there is no route, use the normal one, so that the message visibly dies at the cut.
+    // If cuts leave no route, use the fault-free one, so that the map shows the message being dropped at the cut.
     const table = this.table[row + from]! >= 0 ? this.table : this.intact;
     const path = [];
     for (let site = from; site !== to;) {
@@ -298,7 +295,7 @@ export class FibreNetwork implements Network {
     return unboxed(this.conditions.crossing(fibre, enter, usual, onTheWire));
   }
 
-  /** Sets `doom` to the first loss or cut ahead of the message, if any. */
+  /** Records in `transit.doom` the first random loss or cut that lies ahead of the message, if any. */
   private predictDrop(transit: Transit, now: Micros, draws: KeyedRandom): void {
     transit.doom = null;
     for (const leg of transit.route) {
@@ -330,7 +327,10 @@ export class FibreNetwork implements Network {
   }
 }
 
-/** The random number that decides a message's loss on a link, keyed by the message's cause. */
+/**
+ * The random number that decides whether a message is lost on a link. It is keyed by the operation or timer that
+ * caused the message.
+ */
 function lossDraw(draws: KeyedRandom, fibre: number, transit: Transit): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LOSS, fibre, from, to, classIndex, cause, weather);

@@ -1,6 +1,5 @@
-/** Link latency without faults. It varies by direction, message class and site pair, and is higher between regions. */
 import type { Delay } from '../kernel/delay.ts';
-import { expected, sample } from '../kernel/delay.ts';
+import { expected, sampleDelay } from '../kernel/delay.ts';
 import { purpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
 import type { Transit } from '../kernel/transit.ts';
@@ -25,7 +24,7 @@ export interface PathSpec {
 interface Path extends PathSpec {
   /** Expected latency of the shortest route over the links. */
   readonly distance: number;
-  /** Keys the path's random draws. Negative, so it cannot collide with a link index. */
+  /** Identifies the path in random draws, as a link's index does for a link. Negative, so the two cannot collide. */
   readonly entity: number;
 }
 
@@ -45,7 +44,6 @@ function classOf({ messageClass, kind }: Transit): LinkLatencyClass {
   return tellsApart && ANSWERS.test(kind) ? `${messageClass}-reply` : messageClass;
 }
 
-/** Returns the latency override for this message's class, if any. */
 function delayOf(classes: ClassDelays | undefined, transit: Transit): Delay | undefined {
   if (!classes) return undefined;
   const own = classes['copy-reply'];
@@ -79,7 +77,10 @@ export class LinkLatencies {
     return { fibre, forward, delay, remote, prefix: draws.prefix(LATENCY, fibre) };
   }
 
-  /** Samples the time to cross one link (at least 1 µs). The draw is keyed by the message's cause. */
+  /**
+   * Samples the time to cross one link (at least 1 µs). The random draw is keyed by the operation or timer that
+   * caused the message.
+   */
   crossing(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
     const spec = this.fibres[fibre]!;
     const remote = spec.remote ?? 0;
@@ -89,12 +90,12 @@ export class LinkLatencies {
         : undefined;
     if (path) {
       const delay = delayOf(path.classes, transit) ?? path.latency;
-      const whole = sample(delay, draw(draws, path.entity, transit));
+      const whole = sampleDelay(delay, draw(draws, path.entity, transit));
       return Math.max(1, Math.round((whole * costOf(spec)) / path.distance)) + remote;
     }
     const oneWay = forward ? spec.latency : (spec.reverse ?? spec.latency);
     const delay = delayOf(spec.classes, transit) ?? oneWay;
-    return Math.max(1, sample(delay, draw(draws, fibre, transit))) + remote;
+    return Math.max(1, sampleDelay(delay, draw(draws, fibre, transit))) + remote;
   }
 }
 

@@ -6,7 +6,6 @@ import { raft } from './raft/record.ts';
 export const PROTOCOLS = { raft, dynamo };
 
 type Protocols = typeof PROTOCOLS;
-/** A service's protocol-specific settings, by protocol name. */
 export type ProtocolSettings = {
   [Name in keyof Protocols]?: v.InferOutput<Protocols[Name]['settings']>;
 };

@@ -1,4 +1,7 @@
-/** The preset of each mode. Separate from the protocol records, so that the page can load it early. */
+/**
+ * The protocol and consistency levels of each mode. Separate from the protocol code, so that the page can load it
+ * early.
+ */
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';

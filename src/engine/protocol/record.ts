@@ -1,6 +1,7 @@
 /**
  * `ProtocolRecord`, the interface between a protocol and the rest of the engine. Code outside a protocol's folder
- * never checks its name or mode. A record receives a resolved service, never a scenario.
+ * never checks the protocol's name or mode. A protocol is given one service's resolved settings, never a whole
+ * scenario.
  */
 import type * as v from 'valibot';
 import type { KindOf } from '../datatypes/record.ts';
@@ -20,7 +21,6 @@ import type {
   ReplicaId,
 } from '../model.ts';
 
-/** Consistency levels and related options of a mode. A protocol may ignore them. */
 export interface Levels {
   readonly read: ConsistencyLevelName | number;
   readonly write: ConsistencyLevelName | number;
@@ -32,8 +32,8 @@ export interface Levels {
 export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
-   * Whether the mode has quorum sizes: `none`, `fixed` by the mode, or `chosen` by the user. Chosen sizes apply to
-   * this mode only.
+   * Whether the mode has quorum sizes: `none`, `fixed` by the mode, or `chosen` by the user. Sizes that the user
+   * chose do not carry over to other modes.
    */
   readonly numbers: 'none' | 'fixed' | 'chosen';
 }
@@ -45,7 +45,6 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   /** The service's keys and their initial values. */
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
-  /** The scenario's settings for this protocol. */
   readonly settings: Settings;
   /** The region of each replica's site; '' is the default region. */
   regions(): readonly string[];
@@ -59,13 +58,11 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
 
 export interface BuiltProtocol {
   readonly protocol: Protocol<ProtocolTypes>;
-  /** Each replica's configuration. */
   readonly configs: readonly object[];
   /** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
   readonly syncInterval: Micros;
 }
 
-/** Whether a replica can serve reads and writes. An update needs both. */
 export interface ReadWriteAbility {
   readonly read: boolean;
   readonly write: boolean;
@@ -78,14 +75,16 @@ export interface ReplicaInspection {
   readonly operations: readonly OperationId[];
 }
 
-/** A default in which this simulator differs from the real system that it models. */
 export interface UpstreamDefault {
   readonly id: string;
-  /** The modes that the difference affects. */
+  /** The modes in which the simulator's default differs from the real system's. */
   readonly modes: readonly string[];
   /** The real system, such as etcd or Cassandra. */
   readonly whose: string;
-  /** Which modes the simulator's default favours: these modes, the others, or none. */
+  /**
+   * Which modes look better under the simulator's default than under the real one: those in `modes`, the others,
+   * or none.
+   */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
@@ -103,16 +102,22 @@ export interface AwaitedCalls {
   readonly breaker: 'closed' | 'open' | 'half-open';
 }
 
-/** The part of a protocol record needed to run a service without a mode switch. */
+/** The part of a `ProtocolRecord` needed to run a service that never switches mode. */
 export interface RunningRecord {
   readonly name: string;
   readonly build: (setup: ProtocolSetup) => BuiltProtocol;
   readonly inside: (state: object) => ReplicaInspection;
   /** The replicas that store this key. */
   readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /** The replicas that count towards a majority for this key. Used when none is up to report it. */
+  /**
+   * The replicas that count towards a majority for this key, as configured. Used when no replica is up to report
+   * the current set.
+   */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /** What each of `joined` could serve if it reached only the others. If absent, only a majority can serve. */
+  /**
+   * Whether each replica in `joined` could serve reads and writes if it could reach only that group. If absent,
+   * only a majority can serve.
+   */
   readonly powers?: (
     setup: ProtocolSetup,
     key: Key,
@@ -133,7 +138,10 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** For a replica already running this protocol, which keeps its state. Null keeps its configuration too. */
+  /**
+   * The new setup for a replica that already runs this protocol, and so keeps its state. Null leaves its
+   * configuration unchanged too.
+   */
   readonly again: Successor | null;
   /** For a replica that comes from another protocol with these versions. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
@@ -147,11 +155,10 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** By name in scenario/revisions.ts: whether that engine change affects this service. */
+  /** For each behaviour change named in scenario/revisions.ts, a test of whether it affects this service. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;
-  /** The heartbeat interval between replicas. */
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /** Fault-free time, by the replicas' clocks, after which replicas that still differ will never converge. */
   readonly settles: (setup: ProtocolSetup) => Micros;

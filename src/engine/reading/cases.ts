@@ -1,4 +1,7 @@
-/** The cases behind a reading: operations or accounts, each with an amount, as plain data of bounded size. */
+/**
+ * The cases that make up a named metric (`Reading`): operations or accounts, each with an amount. Plain data of
+ * bounded size.
+ */
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
@@ -8,10 +11,10 @@ import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { evaluate, isOfOtherRun, measurementsIn } from './evaluate.ts';
 import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
-import { operationsOf } from './select.ts';
+import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** Of each kind, and operations of one case. */
+/** Maximum cases listed per kind, and operations listed per case. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -21,28 +24,28 @@ export interface CaseOperation {
   readonly at: Micros;
   readonly isRead: boolean;
   readonly outcome: Outcome | null;
-  /** What it asked to pay; 0 if it is no payment. */
+  /** The requested payment amount; 0 if the operation is not a payment. */
   readonly amount: number;
 }
 
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** None for an account that is a case by its balance. */
+  /** Empty if the case is an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
-  /** Of an overdraft: the balance before its payments. */
+  /** For an overdraft: the balance before its payments. */
   readonly before?: number | undefined;
-  /** Of a late payment. */
+  /** For a late payment: when it was posted. */
   readonly postedAt?: Micros | undefined;
 }
 
 export interface CaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
-  /** These two are of all its cases, listed or not. */
+  /** `count` and `amount` cover all of the group's cases, including those not listed. */
   readonly count: number;
   readonly amount: number;
-  /** The user's own first, then the earliest. */
+  /** Cases with user or scripted operations come first, then the others in time order. */
   readonly listed: readonly Case[];
 }
 
@@ -72,7 +75,7 @@ const ofAccount = (service: string, key: Key, amount: number): Found => ({
   amount,
 });
 
-/** Payments that were credited without a debit, or have ended with a debit and no credit. */
+/** Payments that were credited without a debit, or that ended with a debit and no credit. */
 function unbalanced(run: Simulation): Found[] {
   const money = moneyIn(run);
   const open = new Set(openIn(run).map(({ id }) => id));
@@ -87,7 +90,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // Its operations are not in this run's history.
+  // A metric measured in another run has no cases here, because that run's operations are not in this history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations
@@ -104,7 +107,7 @@ function find(reading: Reading, run: Simulation): Found[] {
         postedAt: one.paidAt,
       }));
     case 'availability':
-      return operationsOf(run, measured)
+      return selectOperations(run, measured)
         .filter((one) => one.outcome !== null && !isServed(one))
         .map((one) => ofOperation(one, 'unanswered'));
     case 'stored':
@@ -124,13 +127,13 @@ function find(reading: Reading, run: Simulation): Found[] {
         ofAccount(account.split(':')[0]!, account, rupees),
       );
     default:
-      // What a stored number lacks is known as a count, not operation by operation.
+      // A metric of stored values gives only totals, which cannot be traced to individual operations.
       if (measurementsIn(reading).some(({ measure }) => measure === 'stored')) return [];
       return evaluate(reading, run).operations.map((id) => ofOperation(record(id)));
   }
 }
 
-/** Changes nothing in the simulation. */
+/** Lists, in groups, the operations or accounts that make up a metric. Does not modify the simulation. */
 export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
   const { clients, sites } = run.scenario;
   const described = (one: OperationRecord): CaseOperation => ({

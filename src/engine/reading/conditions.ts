@@ -1,28 +1,28 @@
-/** Conditions over the values of readings, for lessons and systems alike. */
-
-/** A reading's value. Null means that there is no value yet, or the request got no reply. */
+/** The value of a named metric (`Reading`). Null means that there is no value yet, or the request got no reply. */
 export type ReadingValue = number | string | boolean | null;
 
-export type Values = Readonly<Record<string, ReadingValue>>;
+export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/** A test on a reading. A right-hand string that is not an operation outcome names another reading. */
+/**
+ * A test on a named metric. A string on the right-hand side is the name of another metric, unless it is an
+ * operation outcome such as `ok`.
+ */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
-/** True if a condition's right-hand side is the name of a reading rather than a literal. */
+/** True if a condition's right-hand side is the name of a metric rather than a literal. */
 export const isNamed = (value: unknown): value is string =>
   typeof value === 'string' && !OUTCOMES.includes(value);
 
-/** The distinct reading names that the conditions use. */
 export const readingsIn = (conditions: readonly Condition[]): readonly string[] => [
   ...new Set(conditions.flatMap(([name, , to]) => (isNamed(to) ? [name, to] : [name]))),
 ];
 
 /** Evaluates a condition. `>=` and `<=` are false unless both sides are numbers. */
-export function isMet([name, is, to]: Condition, readings: Values): boolean {
+export function isMet([name, is, to]: Condition, readings: ReadingValues): boolean {
   const value = readings[name] ?? null;
   if (is === 'in') return to.includes(value);
   const other: ReadingValue = isNamed(to) ? (readings[to] ?? null) : to;
@@ -31,5 +31,5 @@ export function isMet([name, is, to]: Condition, readings: Values): boolean {
   return is === '>=' ? value >= other : value <= other;
 }
 
-export const allMet = (conditions: readonly Condition[], readings: Values): boolean =>
+export const allMet = (conditions: readonly Condition[], readings: ReadingValues): boolean =>
   conditions.every((condition) => isMet(condition, readings));

@@ -5,7 +5,7 @@ import type { Value } from '../model.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
-import { operationsOf } from './select.ts';
+import { selectOperations } from './select.ts';
 
 /** Step limit of the search, which branches at each payment with an unknown outcome. */
 const MOST_STEPS = 20_000;
@@ -51,7 +51,7 @@ function takenFrom(
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/** What the newest balance that a running replica holds has lost to the payments of a client. */
+/** Rupees that the client's payments have taken from the newest balance on any running replica. */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },
@@ -64,7 +64,7 @@ export function debited(
     .toSorted((a, b) => b.stamp[0] - a.stamp[0] || b.stamp[1] - a.stamp[1])[0];
   return takenFrom(
     run.scenario.clients.findIndex(({ id }) => id === client),
-    operationsOf(run, { service, key }).filter(({ op }) => op.f === 'update'),
+    selectOperations(run, { service, key }).filter(({ op }) => op.f === 'update'),
     first.data ?? 0,
     newest?.value ?? { ...first, id: INITIAL },
   );

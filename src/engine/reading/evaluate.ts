@@ -1,4 +1,4 @@
-/** The value of a reading at a simulation's current moment, and the operations behind it. */
+/** Evaluates a metric (`Reading`) at a simulation's current time, giving its value and the operations behind it. */
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Simulation } from '../scenario/simulation.ts';
@@ -7,7 +7,7 @@ import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';
 import type { Measurement, Operand, OtherRun, Reading, Readings, Result } from './types.ts';
 
-/** Every scenario has these. */
+/** Named metrics available in every scenario. */
 export const COMMON_READINGS: Readings = {
   availability: { measure: 'availability', unit: 'share' },
   p50: { measure: 'latency', percentile: 50, unit: 'ms' },
@@ -22,21 +22,24 @@ export const measurementsIn = (reading: Operand): readonly Measurement[] => {
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
 
-/** Whether any of them needs `measures()` of its simulation. */
+/**
+ * True if any of these metrics needs the simulation's measuring observers (`measures()`). Parts measured in
+ * another run do not count.
+ */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
     .some((one) => !isOfOtherRun(one) && OBSERVED.includes(one.measure));
 
-/** A simulation at time 0 with only the observers that these readings need. `end`: as in `SimulationOptions`. */
+/** A simulation at time 0 with only the observers that these metrics need. For `end`, see `SimulationOptions`. */
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
   const measured = isObserved(readings);
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
 /**
- * The same run under another mode, or another strategy. A strategy brings its own mode, and its settings take the
- * place of the run's own of the same fields.
+ * The same run under another mode or strategy. A strategy sets its own mode, and replaces any of the run's
+ * settings that touch the same fields.
  */
 export function otherRun({ strategy, mode }: OtherRun, { run, scenario }: Simulation): Run {
   const { mode: _, ...rest } = run;
@@ -52,7 +55,7 @@ export function otherRun({ strategy, mode }: OtherRun, { run, scenario }: Simula
   };
 }
 
-/** Gives the other run of a measurement, simulated up to the moment of `simulation`. */
+/** Returns the other run that a measurement refers to, simulated up to the current time of `simulation`. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -62,7 +65,10 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
   return other;
 };
 
-/** Changes nothing in the simulation. Throws for a `strategy` that its scenario does not have. */
+/**
+ * Evaluates a metric without modifying the simulation. Throws if the metric names a `strategy` that the scenario
+ * lacks.
+ */
 export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {

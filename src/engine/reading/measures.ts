@@ -1,4 +1,3 @@
-/** How each measure is taken from a simulation at its current moment. */
 import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -16,7 +15,7 @@ import type { Simulation } from '../scenario/simulation.ts';
 import { debited } from './debits.ts';
 import { partitionTime } from './minority.ts';
 import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
-import { keysOf, latencyOf, matches, operationsOf, timeOf } from './select.ts';
+import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
 import type { Parameters, ReplicaFilter, Result } from './types.ts';
 
@@ -32,7 +31,7 @@ const result = (value: number | null, operations: Operations = []): Result => ({
 });
 const counted = (operations: Operations): Result => result(operations.length, operations);
 
-/** The longest of their times, in ms. */
+/** The largest `timeOfOne` among the operations, in ms. */
 function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): Result {
   if (all.length === 0) return result(null);
   const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
@@ -45,12 +44,12 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 }
 
 const finished = (run: Simulation, filter: Filter): Operations =>
-  operationsOf(run, filter).filter(({ outcome }) => outcome !== null);
+  selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** The stale reads of registers, and for how long each had been out of date. */
+/** The stale reads of registers. `by` gives how long a read's value had been out of date. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
-  const reads = operationsOf(run, filter).filter(
+  const reads = selectOperations(run, filter).filter(
     ({ id, service, op }) =>
       staleness.get(id)?.k && isRegisterAt(run.scenario.services[service]!, op.key),
   );
@@ -61,10 +60,10 @@ const ageOf = (read: OperationRecord): Micros => read.invokedAt - (asOf(read) ??
 
 const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operations => {
   const wanted = new Set(ids);
-  return operationsOf(run, filter).filter(({ id }) => wanted.has(id));
+  return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
 };
 
-/** What each selected replica holds of each selected key. */
+/** Each selected replica's content for each selected key. */
 const contents = (run: Simulation, filter: ReplicaFilter) =>
   keysOf(run, filter).flatMap(({ service, key, replicas }) =>
     replicas.map(({ slot }) => {
@@ -73,7 +72,7 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
     }),
   );
 
-/** The number of each selected key. Null: there is none, or one has no running replica. */
+/** The converged value of each selected key. Null if no key is selected or one has no running replica. */
 export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
@@ -112,7 +111,7 @@ export function discrepancies(
   return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
 }
 
-/** The measures that need a simulation to be composed with `measured`. */
+/** The measures that work only if the simulation was created with the `measured` option. */
 export const OBSERVED: readonly Measure[] = [
   'violations',
   'lostWrites',
@@ -141,7 +140,7 @@ export const MEASURES: {
     return result(sum(payments.map(paymentAmountOf)), payments);
   },
   keys(run, filter) {
-    const all = operationsOf(run, filter);
+    const all = selectOperations(run, filter);
     return result(new Set(all.map(({ service, op }) => `${service}/${op.key}`)).size, all);
   },
   latency(run, filter) {
@@ -171,7 +170,7 @@ export const MEASURES: {
     return counted(reads.filter((one) => by(one) > ageOf(one)));
   },
   violations(run, filter) {
-    const selected = new Set(operationsOf(run, filter).map(({ id }) => id));
+    const selected = new Set(selectOperations(run, filter).map(({ id }) => id));
     const all = run.measures().violations.map(({ blame }) => blame);
     const operations = all.filter((id) => selected.has(id));
     return { value: operations.length, operations };
@@ -204,24 +203,24 @@ export const MEASURES: {
   },
   lostMerges: (run, { service }) => result(run.measures({ service, has: () => true }).lost ?? 0),
 
-  open: (run, filter) => counted(operationsOf(run, filter).filter(({ outcome }) => !outcome)),
+  open: (run, filter) => counted(selectOperations(run, filter).filter(({ outcome }) => !outcome)),
   sites(run, filter) {
-    const all = operationsOf(run, filter);
+    const all = selectOperations(run, filter);
     return result(new Set(all.map(({ place }) => place)).size, all);
   },
   lastRead(run, filter) {
-    const last = operationsOf(run, { ...filter, operation: 'read' }).slice(-1);
+    const last = selectOperations(run, { ...filter, operation: 'read' }).slice(-1);
     return result(last[0]?.seen?.data ?? null, last);
   },
   lastLatency(run, filter) {
-    const last = operationsOf(run, filter).at(-1);
+    const last = selectOperations(run, filter).at(-1);
     return longest(last?.outcome ? [last] : [], latencyOf);
   },
 
   displayed: (run, at) => result(displayedAt(run, at, at.host)?.data ?? null),
   missedWrites(run, { service, key, host }) {
     const shown = displayedAt(run, { service, key }, host);
-    const writes = operationsOf(run, { service, key, operation: 'write' });
+    const writes = selectOperations(run, { service, key, operation: 'write' });
     if (!shown) return result(null);
     return counted(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
   },
@@ -256,7 +255,7 @@ export const MEASURES: {
     if (!money) return result(null);
     const votes = ({ id }: OperationRecord): number =>
       money.posted(id).ready.filter((bank) => matches(filter.participant, bank)).length;
-    const inDoubt = operationsOf(run, filter).filter(votes);
+    const inDoubt = selectOperations(run, filter).filter(votes);
     return result(sum(inDoubt.map(votes)), inDoubt);
   },
   completionTime(run, filter) {
@@ -264,7 +263,9 @@ export const MEASURES: {
     const open = new Set(openIn(run).map(({ id }) => id));
     const endOf = ({ id }: OperationRecord): Micros =>
       Math.max(0, ...(flows?.way(id) ?? []).map(({ answer }) => answer?.at ?? 0));
-    const ended = operationsOf(run, filter).filter((one) => !open.has(one.id) && endOf(one) > 0);
+    const ended = selectOperations(run, filter).filter(
+      (one) => !open.has(one.id) && endOf(one) > 0,
+    );
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
     return last ? result(msSince(run, filter.since, endOf(last)), [last]) : result(null);
   },

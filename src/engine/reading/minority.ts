@@ -1,4 +1,4 @@
-/** The hosts that cuts have left on a side without a majority of all hosts, over time. */
+/** From time `from` on, these hosts are on a partition side without a majority of all hosts. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
@@ -26,7 +26,7 @@ function spansOf({ run, scenario, now }: Simulation): readonly Span[] {
     });
 }
 
-/** Tells whether an operation was sent to a host that was on such a side then. */
+/** Returns a test of whether an operation's host was on a minority side when the operation was invoked. */
 export function minorityIn(simulation: Simulation): (operation: OperationRecord) => boolean {
   const spans = spansOf(simulation);
   return ({ service, replica, invokedAt }) => {
@@ -35,7 +35,7 @@ export function minorityIn(simulation: Simulation): (operation: OperationRecord)
   };
 }
 
-/** For how long there has been such a side. */
+/** Total time so far during which some host was on a minority side. */
 export const partitionTime = (simulation: Simulation): Micros =>
   spansOf(simulation).reduce(
     (sum, { from, hosts }, i, spans) =>

@@ -1,10 +1,8 @@
-/** A service's running replicas as the map shows them. */
 import type { Value } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 
-/** Each with the id of its host. */
 export function runningReplicas({ scenario: { services }, replicas }: Simulation, service: string) {
   const index = Object.keys(services).indexOf(service);
   return replicas
@@ -12,7 +10,10 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
     .map((replica) => ({ replica, host: services[service]!.hosts[replica.id]! }));
 }
 
-/** What the sign of a host shows. A board that would not answer shows nothing. */
+/**
+ * The value in a host's label on the map. Null if the host is down, or if the key is a display board and the host
+ * would refuse a read.
+ */
 export function displayedAt(
   run: Simulation,
   { service, key }: ScenarioFocus,

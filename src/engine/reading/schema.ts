@@ -1,4 +1,3 @@
-/** The shape of a reading in a file, and whether what it names exists. */
 import * as v from 'valibot';
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -19,10 +18,10 @@ import type { Why } from '../model.ts';
 import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
-import { UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
+import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
 import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
 
-/** Measures in one reading. */
+/** Maximum number of measurements that one metric (`Reading`) may combine. */
 export const MEASURES_MAX = 32;
 
 const REASONS: readonly Why[] = [
@@ -84,7 +83,7 @@ const oneKey = { service: word, key };
 const discrepancy = { ...keys, kind, above: optional(amount) };
 const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash'] as const;
 
-/** What each measure takes. A measure or a field that only the type has does not compile. */
+/** Each measure's parameter schema. Typed so that omitting a measure or a field does not compile. */
 const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   ...(Object.fromEntries(OPERATION_MEASURES.map((measure) => [measure, filter])) as Record<
     (typeof OPERATION_MEASURES)[number],
@@ -120,7 +119,6 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   elapsed: { since: moment },
 };
 
-/** A reading with these further fields. */
 function readingWith(more: v.ObjectEntries) {
   const otherRun: Entries<OtherRun> = { strategy: optional(word), mode: optional(mode) };
   const measurement = v.variant(
@@ -151,11 +149,11 @@ function readingWith(more: v.ObjectEntries) {
 
 const part: v.GenericSchema = readingWith({});
 export const namedReading = readingWith({
-  unit: v.picklist(UNITS),
+  unit: v.picklist(READING_UNITS),
   price: optional(number(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
-/** By the field of a filter, the ids that any of these resolved scenarios has. */
+/** The ids that occur in any of these resolved scenarios, by filter field. */
 export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));
@@ -176,7 +174,10 @@ export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, reado
   );
 }
 
-/** The first name that matches nothing: such a filter would count 0, and a claim of 0 would hold. */
+/**
+ * Reports the first name in a metric's filters that matches nothing. Such a filter would count 0, so a claim that
+ * the metric is 0 would pass vacuously.
+ */
 export function checkNames(
   fields: Reading | object,
   ids: ReturnType<typeof idsIn>,

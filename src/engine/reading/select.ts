@@ -1,4 +1,3 @@
-/** What a filter selects: operations of the history, or replicas of keys. */
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
@@ -11,7 +10,7 @@ import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
 const fits = (name: string, id: string): boolean =>
   name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name;
 
-/** Without names, every id matches. */
+/** If `names` is undefined, every id matches. */
 export const matches = (names: Names | undefined, id: string | undefined): boolean =>
   names === undefined ||
   (id !== undefined &&
@@ -19,7 +18,7 @@ export const matches = (names: Names | undefined, id: string | undefined): boole
 
 const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], crash: ['crash'] };
 
-/** Infinity where the run has no such intervention. */
+/** The time of a `Moment` such as `partition` or `heal`. Infinity if the run has no such intervention. */
 export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
   const times = [...scenario.timeline, ...run.interventions]
@@ -32,8 +31,8 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
 const payeeOf = ({ op }: OperationRecord): string | undefined =>
   op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
 
-/** In the order of invocation, open ones included. */
-export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {
+/** The operations that match `filter`, in invocation order, including open ones. */
+export function selectOperations(simulation: Simulation, filter: Filter): OperationRecord[] {
   const { scenario, flows } = simulation;
   const { operation, outcome, reason, within, above, stage, calls, offline, minority } = filter;
   const from = Math.max(

@@ -1,12 +1,15 @@
-/** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
+/**
+ * A `Reading` is the definition, as plain JSON, of a metric measured from a run. README.md defines each measure
+ * and filter.
+ */
 import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 
-/** An id, or any of several. One that ends in `*` stands for all ids that begin so. */
+/** One id, or a list of alternatives. A trailing `*` matches all ids with that prefix. */
 export type Names = string | readonly string[];
 
-/** A time, or that of the run's first cut, last heal or first crash. */
+/** A time, or the time of the run's first cut, last heal or first crash. */
 export type Moment = Micros | 'partition' | 'heal' | 'crash';
 
 export interface KeyFilter {
@@ -18,7 +21,7 @@ export interface ReplicaFilter extends KeyFilter {
   readonly host?: Names;
 }
 
-/** Selects the operations that meet all of its fields. */
+/** Selects the operations that match every field. */
 export interface Filter extends ReplicaFilter {
   readonly site?: Names;
   readonly client?: Names;
@@ -35,17 +38,17 @@ export interface Filter extends ReplicaFilter {
   readonly to?: Moment;
   /** Invoked at most this long ago. */
   readonly last?: Micros;
-  /** Finished this soon after its invocation. */
+  /** Finished within this time of its invocation. */
   readonly within?: Micros;
-  /** For more than this amount. */
+  /** A payment of more than this amount. */
   readonly above?: number;
-  /** The stage that its flow is in now. */
+  /** The stage that the operation's multi-step payment is currently in. */
   readonly stage?: Names;
-  /** Each of these calls of its flow has succeeded. */
+  /** Calls of the operation's multi-step payment that must all have succeeded. */
   readonly calls?: readonly string[];
   /** Approved by a card terminal without the issuer. */
   readonly offline?: boolean;
-  /** Sent to a host that cuts had left on a side without a majority of all hosts. */
+  /** Sent to a host on a partition side without a majority of all hosts. */
   readonly minority?: boolean;
 }
 
@@ -74,7 +77,7 @@ export const OPERATION_MEASURES = [
   'resolutionTime',
 ] as const;
 
-/** Those that `breaches` counts. The ones about accounts have measures of their own. */
+/** The invariants that the `breaches` measure counts. Account invariants have their own measures. */
 export const COUNTED_INVARIANTS = ['no-double-spend', 'converged', 'nothing-lost'] as const;
 
 export interface DiscrepancyFilter extends KeyFilter {
@@ -82,7 +85,6 @@ export interface DiscrepancyFilter extends KeyFilter {
   readonly above?: number;
 }
 
-/** What each measure takes. */
 export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
@@ -115,7 +117,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/** With either, it is measured in another run with the same seed and interventions. */
+/** If either field is set, the measurement is taken in another run with the same seed and interventions. */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -137,19 +139,19 @@ export type Reading =
 
 export type Operand = Reading | number;
 
-export const UNITS = ['count', 'share', 'ms', 'rupees'] as const;
+export const READING_UNITS = ['count', 'share', 'ms', 'rupees'] as const;
 
 export type NamedReading = Reading & {
-  /** Only says how the value is printed. */
-  readonly unit: (typeof UNITS)[number];
-  /** An assumed cost in rupees for each unit of the value, which the viewer can change. */
+  /** Affects only how the value is formatted. */
+  readonly unit: (typeof READING_UNITS)[number];
+  /** An assumed cost in rupees per unit of the value, which the user can change. */
   readonly price?: number;
 };
 
 export type Readings = Readonly<Record<string, NamedReading>>;
 
 export interface Result {
-  /** Null: there is nothing to measure, as for the latency of no operations. */
+  /** Null if there is nothing to measure, such as the latency of zero operations. */
   readonly value: number | null;
   /** The operations that were counted, or the one that gave the value. */
   readonly operations: readonly OperationId[];

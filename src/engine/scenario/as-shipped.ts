@@ -1,6 +1,7 @@
 /**
- * Applies the real systems' defaults, for the model card and `--as-shipped`. Each protocol lists its differences
- * in upstream-defaults.ts. Changing an entry changes as-shipped runs, so it needs a new engine revision.
+ * Applies the real systems' defaults, for `--as-shipped` and for the page's description of the model. Each
+ * protocol lists its differences in upstream-defaults.ts. Changing an entry changes those runs' results, so it
+ * needs a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { UpstreamDefault, UpstreamFields, ProtocolRecord } from '../protocol/record.ts';
@@ -39,8 +40,8 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
   );
 
 /**
- * The mode itself and each other protocol's first mode, which a mid-run switch may select. Simplification: a
- * switch between two modes of one protocol keeps the earlier mode's values.
+ * The modes whose defaults a run may need: `mode` itself, and each other protocol's first mode, which a mid-run
+ * switch may select. Simplification: a switch between two modes of one protocol keeps the earlier mode's values.
  */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>

@@ -1,4 +1,3 @@
-/** Gets and sets scenario fields by dotted path. */
 import { refused } from '../validation/problem.ts';
 import type { Setting } from './types.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Tracks bank balances for reports. The page reads them from leaders, which may be absent; this uses the furthest
- * state applied by any replica, which is committed and always available.
+ * Tracks bank balances for reports. The page reads balances from leaders, but a bank may have none; this class
+ * uses the most advanced state that any replica has applied, which is committed and always available.
  */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, Micros } from '../model.ts';
@@ -14,9 +14,11 @@ export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =
 export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
-  /** Account keys, by service. */
   private readonly accounts: readonly (readonly Key[])[];
-  /** The furthest applied state, by service. It survives a crash, since a restart creates a new state. */
+  /**
+   * By service: the most advanced state that any replica has applied. The reference outlives a crash, since a
+   * restart creates a new state object.
+   */
   private readonly furthest: (LedgerReplica & { readonly index: number })[] = [];
   /** The lowest balance of each account that has been below zero. */
   private readonly lowest = new Map<Key, number>();
@@ -43,7 +45,6 @@ export class Audit implements Observer {
     }
   }
 
-  /** Returns the money totals, or null if some bank has never run. */
   money(): Money | null {
     return moneyBy(this.scenario, (service) => this.furthest[service]);
   }

@@ -1,4 +1,3 @@
-/** The booked state of each account that clients pay from, combined over all running replicas. */
 import { clearingOf } from '../datatypes/clearing/record.ts';
 import { KINDS } from '../datatypes/index.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
@@ -16,7 +15,6 @@ const kindsOf = kindsAmong(KINDS);
 
 export type PaymentMethod = 'wallet' | 'card' | 'neft';
 
-/** The payment method for each data type that clients send requests to. */
 const METHODS: Readonly<Record<string, PaymentMethod>> = {
   ledger: 'wallet',
   terminal: 'card',
@@ -25,7 +23,7 @@ const METHODS: Readonly<Record<string, PaymentMethod>> = {
 
 export interface Booked {
   readonly fate: 'taken' | 'refused' | 'open';
-  /** When the payment's batch was settled, if the method uses batches. */
+  /** When the payment's batch was settled, if the payment method uses batches. */
   readonly batch?: Micros;
 }
 
@@ -43,7 +41,7 @@ export interface AccountBook {
   readonly booked: ReadonlyMap<OperationId, Booked>;
   /** True if a payment that is not booked yet may still be booked. */
   readonly mayCome: (id: OperationId) => boolean;
-  /** The batch interval, if the method uses batches. */
+  /** The batch interval, if the payment method uses batches. */
   readonly every?: Micros;
   /** The clients' updates to this account, in history order. */
   readonly asked: readonly OperationRecord[];
@@ -120,7 +118,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Card terminals and order books retry until they get a reply.
+      // Card and bank-transfer payments are retried until answered, so they may always still be booked. A wallet
+      // payment may only if a replica has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -1,4 +1,3 @@
-/** Validates the clients' references and checks that their total operations stay within the limit. */
 import { fieldConflict, ordered, unknown } from '../validation/checks.ts';
 import { payeesIn } from './payees.ts';
 import type { PayeesNamed } from './payees.ts';
@@ -80,7 +79,6 @@ function checkClient(
   );
 }
 
-/** Checks that a follower has no workload of its own and follows a client of the same service. */
 function checkFollows(
   { clients }: Scenario,
   { follows, workload, service }: ClientSettings,
@@ -95,7 +93,6 @@ function checkFollows(
     : fieldConflict(`${path}.service`, 'differ', `clients.${writer}.service`);
 }
 
-/** Upper bound on the operations of one client with this schedule. */
 function arrivals(
   { duration }: Scenario,
   schedule: Pick<Workload, 'start' | 'end' | 'gapMin' | 'rush'>,
@@ -125,7 +122,10 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   );
 }
 
-/** Checks that the expanded crowd stays within the scenario limits. Errors report the room left. */
+/**
+ * Checks that the background clients (`crowd`), once generated, stay within the scenario limits. An error reports
+ * how many would fit.
+ */
 function checkCrowdSize(
   scenario: Scenario,
   crowd: Crowd,

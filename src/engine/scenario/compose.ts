@@ -62,16 +62,19 @@ export interface SimulationOptions {
     replicas: () => readonly ReplicaView[],
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
-  /** Overrides the scenario's duration, from which the default convergence start (T*) is derived. */
+  /** Overrides the scenario's duration. If no fault heals, convergence is measured from 10 s before this time. */
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;
-  /** Replaces the run's trace, to benchmark its cost. Likewise `history`. */
+  /**
+   * A replacement for the run's trace, used to benchmark the cost of tracing. `history` does the same for the
+   * history.
+   */
   readonly trace?: Trace;
   readonly history?: History;
   /** False disables the event log, which batch runs do not need. */
   readonly chronicle?: boolean;
-  /** True keeps all notes of the run, without limit. */
+  /** If true, keeps every event that the protocols report, without limit. */
   readonly notes?: boolean;
 }
 
@@ -258,7 +261,6 @@ class Composed implements Simulation {
     return protocolNamed(this.parts, replica.protocol.name).inside(replica.state);
   }
 
-  /** The service's current protocol record and setup. */
   private activeProtocol(id: string): {
     readonly record: RunningRecord;
     readonly ground: ProtocolSetup;

@@ -1,7 +1,7 @@
 /**
- * Expands a crowd into open-loop clients and shared wallets. They are appended, so existing clients keep their
- * indices and random draws. Any client may use any wallet, with integer Zipf weights that are exact in every
- * JavaScript engine.
+ * Expands a scenario's `crowd` setting into open-loop background clients and shared wallets. They are appended, so
+ * existing clients keep their indices and random draws. Any client may use any wallet, with integer Zipf weights
+ * that are exact in every JavaScript engine.
  */
 import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
@@ -10,13 +10,11 @@ import type { ClientSettings, Crowd, Scenario } from './types.ts';
 /** Weight of the most popular wallet. The others are rounded to smaller integers. */
 const WEIGHT_FIRST = 1_000_000;
 
-/** Id of the crowd's client with this 0-based index. */
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;
 
-/** Key of the crowd's wallet with this 0-based popularity rank. */
 export const crowdWallet = (index: number): Key => `family-${index + 1}`;
 
-/** The number of crowd wallets: `keys` if set, else one per two clients. */
+/** The number of wallets that the background clients share: `keys` if set, else one per two clients. */
 export function walletCount({ size, keys }: Pick<Crowd, 'size' | 'keys'>): number {
   return size === 0 ? 0 : (keys ?? Math.ceil(size / 2));
 }
@@ -28,11 +26,11 @@ export function zipfWeights(count: number, skew: number): number[] {
   );
 }
 
-/** The service that the crowd uses. Default: the first. */
+/** The service that the background clients use. Defaults to the scenario's first. */
 export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
-/** The sites and hosts that crowd clients are assigned to in turn. Default: each host of the service. */
+/** The sites and hosts that background clients are assigned to in turn. Defaults to each host of the service. */
 export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; host: string }[] {
   if (crowd.at !== undefined) return crowd.at;
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -40,7 +38,10 @@ export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; h
   return hosts.map((host) => ({ site: siteOf.get(host) ?? host, host }));
 }
 
-/** Returns the scenario with its crowd as clients and keys. Idempotent; assumes validated references. */
+/**
+ * Returns the scenario with its `crowd` setting expanded into background clients and their wallets. Idempotent;
+ * assumes validated references.
+ */
 export function expandCrowd(scenario: Scenario): Scenario {
   const { crowd } = scenario;
   if (crowd === undefined || crowd.size === 0) return scenario;
@@ -74,7 +75,7 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
   const places = crowdPlaces(scenario, crowd);
   const service = crowdService(scenario, crowd);
   const { access, deadline, gapMin, gapMax, start, end } = crowd;
-  // All crowd clients share one workload object, to save memory.
+  // All background clients share one workload object, to save memory.
   const workload = {
     kind: 'open-loop' as const,
     gapMin,

@@ -1,4 +1,7 @@
-/** The `bill` that `measures({ isBilled: true })` was released with. Readings replace it. */
+/**
+ * Computes the `bill` field of `measures({ isBilled: true })`, kept for callers of an earlier release. Superseded
+ * by named metrics (`Reading`).
+ */
 import type { Measures } from '../measure/measures.ts';
 import { booksIn } from './balances.ts';
 import type { Booked, LedgerSource } from './balances.ts';

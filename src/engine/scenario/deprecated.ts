@@ -42,8 +42,8 @@ export function isWhole(sight: {
 }
 
 /**
- * The hosts of a service that may store data: all but outside coordinators.
- * @deprecated Use `quorumAnalysisOf`, which knows the replicas of each key.
+ * The hosts of a service that may store data: all except those that only coordinate requests. @deprecated Use
+ * `quorumAnalysisOf`, which knows the replicas of each key.
  */
 export function storingHosts({ services, clients }: Scenario, id: string): readonly string[] {
   const { hosts, dynamo } = services[id]!;

@@ -1,4 +1,3 @@
-/** Returns the faults currently active in the kernel, identified by the scenario's ids. */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { PairFault } from '../kernel/pairs.ts';
 import type { SimulatedClients } from '../workload/clients.ts';

@@ -1,4 +1,3 @@
-/** Validates a flow table: all names exist, every result has a transition, and there are no cycles. */
 import type { FlowCall, FlowStage, FlowTable } from '../datatypes/flow/table.ts';
 import { checkIds, fieldConflict } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -24,7 +23,8 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A follow-up must target the original call's account, or it would undo nothing and report success.
+  // A settle or undo must target the original call's account; otherwise it would do nothing and still report
+  // success.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
@@ -47,7 +47,10 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** Rejects cycles: calls are idempotent, so a payment that enters a loop might never leave it. */
+/**
+ * Rejects cycles among the stages. A repeated call gives the same result, so a payment that enters a loop might
+ * never leave it.
+ */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {

@@ -1,4 +1,7 @@
-/** The flows of a run at one moment, as plain data: each phone's latest operation, open calls, and the load. */
+/**
+ * A plain-data snapshot of a run's multi-step payments (flows), for the UI: each user-driven client's latest
+ * operation, the open calls, and the load.
+ */
 import { accountOf } from '../datatypes/account/record.ts';
 import type { Cleared } from '../datatypes/clearing/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
@@ -16,62 +19,74 @@ import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
 
 export interface TrailCall extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'> {
-  /** In the flow's table. */
+  /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
   readonly amount: number;
-  /** What the callee has done with it, whether or not it was heard. `unknown`: none of its replicas is up. */
+  /** The call's effect at the callee, even if the reply was lost. `unknown`: all the callee's replicas are down. */
   readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
-  /** When it is retried; null: it is not waited for. */
+  /** Time of the next retry; null if the caller is not waiting for this call. */
   readonly retryAt: Micros | null;
 }
 
-/** One operation on a flow's key: what its phone knows, and what has really happened. */
+/** One multi-step payment: what its client knows, and what really happened. */
 export interface Trail {
   readonly operation: OperationRecord;
   readonly table: FlowTable;
   readonly to: Key | undefined;
   readonly amount: number;
-  /** The stage named by the last answer that its phone received, and when; null: none, or it was not known there. */
+  /**
+   * The payment's stage according to the last reply that the client got, and that reply's time. Null if there was
+   * no reply; `stage` is null if the service did not know the payment.
+   */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
-  /** The reply that a status check brought after a timeout. */
+  /** The result that a status check returned after a timeout. */
   readonly lateReply: string | null;
   readonly nextCheckAt: Micros | null;
-  /** Earlier operations of the same phone that are still Pending. */
+  /** Number of the same client's earlier operations that are still pending. */
   readonly earlier: number;
-  /** Null: no replica that is up has it. */
+  /** The payment's actual stage, whatever the client knows; null if no running replica has the payment. */
   readonly stage: string | null;
   readonly calls: readonly TrailCall[];
 }
 
-/** From a service with a flow to a service that it calls. */
+/** A service that runs multi-step payments, and a service that it calls. */
 export interface Link {
   readonly caller: string;
   readonly callee: string;
-  /** Calls that have gone unanswered for a second or more. */
+  /** Number of calls unanswered for a second or more. */
   readonly overdue: number;
-  /** Null: the caller has none, or no leader. */
+  /** Null if the caller has no circuit breaker or no leader. */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
 export interface FlowsSeen {
-  /** By client id, the latest operation of each phone that has made one. */
+  /** By client id: the latest operation of each user-driven client that has made one. */
   readonly trails: Readonly<Record<string, Trail>>;
   readonly links: readonly Link[];
-  /** By slot, the operations whose stage is not final; null: down, or no flow. */
+  /**
+   * By replica index: the number of payments not in a final stage. Null if the replica is down or runs no
+   * multi-step payments.
+   */
   readonly unfinished: readonly (number | null)[];
-  /** A client for each request and each status check of the last second, and for each Pending operation. */
+  /**
+   * The current load, as lists of client ids: one entry per request in the last second, per status check in the
+   * last second, and per pending operation.
+   */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];
   readonly pending: readonly ClientId[];
-  /** Of the operations that timed out, those that the flow has since ended, by whether they succeeded. */
+  /** Counts of payments that timed out at the client but have since finished, by whether they succeeded. */
   readonly endedLate: { readonly ok: number; readonly other: number };
-  /** What the callees' accounts together have less than at the start; null: not a transfer, or a callee is down. */
+  /**
+   * Money in transit: the initial minus the current total of the called banks' accounts. Null if the payments are
+   * not transfers between accounts, or a bank is down.
+   */
   readonly inFlight: number | null;
 }
 
 const kindsOf = kindsAmong(KINDS);
 
-/** Reads each replica once, and only if its service is asked for. */
+/** Creates helpers for looking up replicas' versions. Each replica is read lazily and at most once. */
 function readerOf({ scenario, replicas }: Simulation) {
   const ids = Object.keys(scenario.services);
   const bySlot = new Map<number, ReadonlyMap<Key, HeldVersion>>();
@@ -81,7 +96,7 @@ function readerOf({ scenario, replicas }: Simulation) {
       bySlot.set(slot, new Map(protocol.versions(state!).map((one) => [one.key, one])));
     return bySlot.get(slot)!;
   };
-  /** The newest content among the replicas that are up; null: none is. */
+  /** The newest content among the running replicas; null if all are down. */
   const newest = (service: string, key: Key): Content | null => {
     const up = replicas.filter((one) => ids[one.service] === service && one.state);
     const versions = up.flatMap(({ slot }) => heldAt(slot).get(key) ?? []);
@@ -180,7 +195,7 @@ function inFlightOf({ scenario }: Simulation, read: Reader, links: readonly Link
   return sum;
 }
 
-/** Of the flows at `service`, and of those that call it. */
+/** Builds the snapshot of the multi-step payments that run at `service` or call it. */
 export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
   const { scenario, history, replicas, now } = simulation;
   const read = readerOf(simulation);

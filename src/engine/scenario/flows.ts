@@ -1,4 +1,3 @@
-/** Support for operations that span several services: clients that poll for outcomes, and call tracking. */
 import { KINDS } from '../datatypes/index.ts';
 import type { History } from '../history/recorder.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -21,17 +20,16 @@ import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
 
 export interface Flows {
-  /** The calls made for a client operation, in order. */
   readonly way: (operation: OperationId) => readonly ServiceCallHop[];
   /** What the client has learned about a pending operation; undefined if it was never pending. */
   readonly inquiry: (operation: OperationId) => Inquiry | undefined;
   /** The pending calls from the newest leader of `caller` to `callee`; null if there is no leader. */
   readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
-  /** A client for each status check of the last second. */
+  /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];
-  /** What the page shows of the flows at a service, and of those that call it. */
+  /** The UI's snapshot of the multi-step payments that run at a service or call it. */
   readonly seen: (service: string) => FlowsSeen;
-  /** Payments between banks, with the audit of their money; null: there is no switch. The page uses `seen`. */
+  /** Interbank payments with a money audit; null if there is no payment switch. The UI uses `seen` instead. */
   readonly payments: () => PaymentsView | null;
 }
 

@@ -1,4 +1,3 @@
-/** Validates the references and values in interventions. */
 import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { LIMITS } from '../validation/limits.ts';
@@ -10,7 +9,6 @@ import { parseSetPath, SHARES } from './set-path.ts';
 import type { SetWhat } from './set-path.ts';
 import type { Intervention, MessageName, Scenario } from './types.ts';
 
-/** Returns the first problem in a timeline or a run's interventions; null if all are valid. */
 export function checkInterventions(
   interventions: readonly Intervention[],
   list: string,
@@ -68,7 +66,6 @@ function checkIntervention(
   }
 }
 
-/** Checks that each pair names two different known hosts and occurs only once. */
 function checkPairs(
   pairs: readonly (readonly [string, string])[],
   names: ScenarioIds,
@@ -159,7 +156,10 @@ function misfit(what: SetWhat, value: number): string | null {
         : 'µs';
 }
 
-/** Checks that the service exists and can switch mode. Data that records each change needs a log, so it cannot. */
+/**
+ * Checks that the service exists and can switch mode. It cannot if a data type records each change's result,
+ * because that requires a replicated log.
+ */
 function checkSwitch(
   { services }: Scenario,
   { service: id, mode }: Extract<Intervention, { kind: 'switch' }>,

@@ -1,4 +1,3 @@
-/** Evaluates a run's invariants: whether each was guaranteed, and how often it was breached. */
 import { undoesCredit } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
 import { breaches } from '../measure/invariants.ts';
@@ -33,8 +32,8 @@ function registersBelowZero({ history, scenario }: Simulation): number {
 }
 
 /**
- * Evaluates the scenario's listed invariants. With an `audit` (required if there are accounts), adds
- * `money-conserved` and `not-below-zero`; the latter is not guaranteed if there is a saga.
+ * Evaluates the scenario's listed invariants. With an `audit` (required if there are bank accounts), also
+ * evaluates `money-conserved` and `not-below-zero`. The latter is not guaranteed if there is a saga.
  */
 export function invariantsOf(
   simulation: Simulation,
@@ -43,7 +42,8 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // If the scenario has CRDTs, the measures already include the accounts.
+  // If the scenario has CRDTs, `measures.belowZero` already includes the accounts' overdrafts, so the audit is
+  // only a fallback.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

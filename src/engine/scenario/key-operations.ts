@@ -1,4 +1,3 @@
-/** The operations that each key's data type allows, and validation of requests against them. */
 import { KINDS } from '../datatypes/index.ts';
 import type { ActField, ActionSpec } from '../datatypes/record.ts';
 import { unknown } from '../validation/checks.ts';
@@ -28,7 +27,6 @@ const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
 
-/** The value that a reader sees: a number or an ordered list of items. */
 export function readResultOf(
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,
@@ -44,7 +42,7 @@ export function payeesOf(service: ServiceSettings): readonly Key[] {
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/** True if any key records each change's result, which requires a log. */
+/** True if any key's data type records each change's result, which requires a replicated log. */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
@@ -132,8 +130,8 @@ function misfit({ is }: ActField, value: string | number): string | null {
 }
 
 /**
- * Validates a workload against its keys' data types. Workloads only pay and add, so structured data is read-only
- * for them and CRDTs cannot be overwritten.
+ * Validates a workload against its keys' data types. Generated traffic only pays and adds, so it may only read
+ * structured data such as sets, and may not overwrite CRDTs.
  */
 export function checkWorkload(
   service: ServiceSettings,

@@ -1,6 +1,6 @@
 /** A scenario's settings for a group of keys: their data type and its options. */
 import * as v from 'valibot';
-import { UNITS } from '../datatypes/board/units.ts';
+import { VALUE_UNITS } from '../datatypes/board/units.ts';
 import type { ValueUnit } from '../datatypes/board/units.ts';
 import type { FlowTable } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
@@ -20,13 +20,15 @@ export interface KeySettings {
   /** The unit of the value. Absent for a plain number. */
   unit?: ValueUnit;
   /**
-   * Rupees approved without coordination. For a merging `ledger`: per replica until all confirm (`share`: its part
-   * of the balance; absent: no limit). For a `terminal`: per sale, default 500.
+   * Rupees that may be approved without coordination.
+   * - A merging `ledger`: per replica, until all others confirm. `share` means the replica's part of the balance;
+   * absent means no limit.
+   * - A card `terminal`: per sale, default 500.
    */
   limit?: number | 'share';
   /** For `clearing`: the batch interval. Default: half an hour. */
   every?: Micros;
-  /** Required for the kind `flow`. */
+  /** The state machine of a multi-step payment. Required if `kind` is `flow`. */
   flow?: FlowTable;
 }
 
@@ -69,7 +71,7 @@ const flowTable = v.strictObject({
 export const keySettings = v.strictObject({
   kind: v.picklist(Object.keys(KINDS) as KindName[]),
   join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings', 'greatest'])),
-  unit: v.exactOptional(v.picklist(UNITS)),
+  unit: v.exactOptional(v.picklist(VALUE_UNITS)),
   limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
   every: v.exactOptional(timer),
   flow: v.exactOptional(flowTable),

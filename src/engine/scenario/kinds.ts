@@ -1,4 +1,3 @@
-/** Resolves the data type of each key of a service. */
 import type { Kind, KindOf } from '../datatypes/record.ts';
 import { allWallets, wallet } from '../datatypes/wallet/record.ts';
 import type { ServiceSettings } from './types.ts';

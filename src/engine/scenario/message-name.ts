@@ -1,4 +1,3 @@
-/** Names in-flight messages, so that an intervention can refer to one. */
 import type { Kernel } from '../kernel/kernel.ts';
 import { isRelayed } from '../kernel/envelopes.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
@@ -19,7 +18,6 @@ interface Running {
   flights(recentDeaths: number): readonly Flight[];
 }
 
-/** All messages that are in flight or waiting now. */
 export const messagesInFlight = (running: Running): readonly InFlightMessage[] =>
   running
     .flights(0)
@@ -29,7 +27,10 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
     });
 
-/** A message's name without `nth`, its index among identical messages. */
+/**
+ * Builds the `MessageName` by which an intervention identifies a message, except for `nth`, its index among
+ * identical messages.
+ */
 export function kindOfMessage(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
@@ -44,7 +45,10 @@ export function kindOfMessage(
   };
 }
 
-/** A message's full name. `all` lists the messages in flight, including this one. */
+/**
+ * Builds the full `MessageName` by which an intervention identifies a message. `all` lists the messages in flight,
+ * including this one.
+ */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,
@@ -60,7 +64,6 @@ export function nameOfMessage(
   return nth > 0 ? { ...name, nth } : name;
 }
 
-/** The messages held by interventions, and the message interventions that matched nothing. */
 export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 'messages'> {
   const { touched } = kernel;
   if (!touched?.any) return {};

@@ -57,8 +57,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends the `join` settings needed now that `settings` apply to `is` instead of `was`: shares must merge, and a
- * group changed to another kind keeps its old join.
+ * Appends `join` settings so that `settings`, written for the key groups `was`, still work on the migrated groups
+ * `is`: `shares` keys must merge, and a group changed to another data type keeps its old `join`.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -1,4 +1,3 @@
-/** Counts acknowledged CRDT updates that replicas are missing, using each data type's own check. */
 import { KINDS } from '../datatypes/index.ts';
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import type { Measurer } from '../measure/measurer.ts';
@@ -63,7 +62,6 @@ export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
     ),
   );
 
-/** The measures of some keys, with what is lost of them. */
 export const measuresIn = (
   simulation: RunSource & Pick<Simulation, 'now'>,
   measurer: Measurer,
@@ -78,7 +76,7 @@ export const measuresIn = (
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
-  // `unlike` is defined only if the scenario has CRDTs.
+  // The measures have an `unlike` field only if the scenario has CRDTs, so use it to detect them.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,

@@ -1,4 +1,3 @@
-/** Converts a replica's state when its service switches mode during a run. */
 import type { ModeSwitchContext } from '../datatypes/record.ts';
 import type { ModeTransition } from '../kernel/spec.ts';
 import { INITIAL } from '../model.ts';
@@ -10,7 +9,10 @@ import type { FullEngineParts } from './plain-parts.ts';
 import type { ResolvedService } from './presets.ts';
 import type { Scenario } from './types.ts';
 
-/** Applies each data type's `move` hook to a replica's versions, including keys that were never written. */
+/**
+ * Converts a replica's versions at a mode switch with each data type's `move` hook, including keys that were never
+ * written.
+ */
 function migrateVersions(
   versions: readonly HeldVersion[],
   { kindOf, initial }: ProtocolSetup,
@@ -23,7 +25,7 @@ function migrateVersions(
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
     const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
-    // The value is mergeable, so its stamp is not used for ordering.
+    // A never-written key can take a zero timestamp: its value is a CRDT, so timestamps do not order it.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
   });

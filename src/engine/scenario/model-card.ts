@@ -1,6 +1,6 @@
 /**
- * The model card: each service's full configuration and the network's delays, derived from what the simulation
- * actually runs.
+ * A description of the model for the user: each service's full configuration and the network's delays, derived
+ * from what the simulation actually runs.
  */
 import { expected } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
@@ -41,7 +41,7 @@ export interface ModelCard {
   readonly loss: number;
   /** True if the links are those of the built-in `mumbai` scenario, unchanged. */
   readonly fromEpisode: boolean;
-  /** The cables are those of the map of India, unchanged. */
+  /** True if the links are those of the built-in `india` scenario, unchanged. */
   readonly hasIndiaCables: boolean;
 }
 
@@ -103,7 +103,6 @@ function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
   return { cost: first.cost + second.cost, least: first.least + second.least, most };
 }
 
-/** The delay range of the shortest routes between sites with a host, with no links cut. */
 function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
   const routes = new Map<string, RouteDelay>();
   const offer = (a: string, b: string, route: RouteDelay): void => {

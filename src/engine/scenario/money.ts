@@ -1,4 +1,4 @@
-/** Accounts for all money, by comparing the banks' postings with each payment's stage at the switch. */
+/** Accounts for all money, by comparing the banks' postings with each payment's stage at the payment switch. */
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
@@ -28,13 +28,15 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
-/** A service's account keys. `payersAt` gives its keys at a payment switch. */
+/**
+ * A bank service's account keys. `payersAt` returns instead the customers' keys of a service that is a payment
+ * switch.
+ */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => name === KINDS.account.name);
 export const payersAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => SWITCHES.includes(name));
 
-/** What the banks have posted for one payment. */
 export interface Posted {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
@@ -46,7 +48,6 @@ export interface Posted {
   readonly ready: readonly string[];
 }
 
-/** An account that spent a credit which was later cancelled. */
 export interface SpentCredit {
   readonly account: Key;
   readonly rupees: number;
@@ -59,17 +60,15 @@ export interface Money {
   readonly atFirst: number;
   /** Rupees debited for open payments and not yet credited. */
   readonly onTheWay: number;
-  /** Rupees debited by flows that credit no account, such as card sales to shops. */
+  /** Rupees debited by payments that credit no account in the scenario, such as card sales to shops. */
   readonly paidOut: number;
   /** Rupees created since the start; negative if money was lost. */
   readonly made: number;
   readonly spentCredits: readonly SpentCredit[];
   readonly posted: (payment: OperationId) => Posted;
-  /** The change in an account's balance since the start. */
   readonly change: (account: Key) => number | undefined;
 }
 
-/** A replica from which a ledger is read. */
 export type LedgerReplica = Pick<ReplicaView, 'protocol' | 'state'>;
 
 export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
@@ -88,7 +87,10 @@ function furthestReplica(
     );
 }
 
-/** The leader, if no replica has applied more. Without one, a replica that is down may be ahead of the rest. */
+/**
+ * The leader, provided that no replica has applied more. Without a leader, returns undefined, because a replica
+ * that is down may be ahead of those that are up.
+ */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
   service: number,
@@ -123,7 +125,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // A flow that credits no account pays a party outside the scenario.
+      // A payment whose steps credit no account goes to a party outside the scenario.
       const paysOut = Object.values(flow.calls).every(({ act }) => !act.endsWith('give'));
       for (const { id, stage } of paymentsOf(source.protocol.held(source.state!, key))) {
         const { reply, atRisk } = flow.stages[stage]!;
@@ -143,7 +145,10 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => furthestReplica(replicas, service),
   );
 
-/** Totals the money. `bankerOf` picks each bank's replica; `callerOf` picks a flow service's, which may lag. */
+/**
+ * Totals the money. `bankerOf` picks the replica to read for each bank, and `callerOf` the one for each payment
+ * service, which may lag.
+ */
 export function moneyBy(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,
@@ -196,7 +201,6 @@ export function moneyBy(
   return { onAccounts, atFirst, onTheWay, paidOut, made, spentCredits, posted, change };
 }
 
-/** The payments that one replica of a payment switch has applied. */
 export function paymentsAt(
   { protocol, state }: LedgerReplica,
   payers: readonly Key[],
@@ -207,7 +211,6 @@ export function paymentsAt(
   return all;
 }
 
-/** All payments known to the furthest running replica of each payment switch. */
 export function paymentsIn({ scenario, replicas }: Running): readonly Payment<SwitchStage>[] {
   return Object.values(scenario.services).flatMap((service, index) => {
     const source = furthestReplica(replicas, index);
@@ -215,6 +218,5 @@ export function paymentsIn({ scenario, replicas }: Running): readonly Payment<Sw
   });
 }
 
-/** The payments that the switch has not finished yet. */
 export const openIn = (run: Running): readonly Payment<SwitchStage>[] =>
   paymentsIn(run).filter(({ stage }) => !isOver(stage));

@@ -1,4 +1,3 @@
-/** The ids that a scenario declares. */
 import type { ClientSettings, Scenario } from './types.ts';
 
 export interface ScenarioIds {

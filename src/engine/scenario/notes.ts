@@ -3,7 +3,6 @@ import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { NoteRecord } from './simulation.ts';
 
-/** An observer that records every note that replicas emit. */
 export class Notes implements Observer {
   readonly records: ChunkedList<NoteRecord>;
 

@@ -1,4 +1,3 @@
-/** Finds payments that no replica shows now but that a disk may restore. */
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Key, OperationId } from '../model.ts';

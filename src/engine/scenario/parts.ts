@@ -1,4 +1,4 @@
-/** The complete set of engine parts. plain-parts.ts has the Raft-only set. */
+/** The complete set of engine components. plain-parts.ts has the Raft-only set. */
 import { KINDS } from '../datatypes/index.ts';
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';

@@ -1,4 +1,3 @@
-/** Expands a workload's `payees`, each of which is an address or an address prefix. */
 import type { Key } from '../model.ts';
 import { payeesOf } from './key-operations.ts';
 import type { Scenario } from './types.ts';

@@ -1,4 +1,3 @@
-/** Validates payment services: each must run on a log, and each address must name an account. */
 import { fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
@@ -14,10 +13,10 @@ const kindsOf = kindsAmong(KINDS);
 
 type KindAt = (service: string, key: string) => Kind | undefined;
 
-/** Checks that every call of every flow of a service targets a key that accepts it. */
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // The built-in flows require a callee that records its replies.
+  // In a built-in multi-step payment, the payer's account must record each change's result and accept every action
+  // that the payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -49,7 +48,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // Applying each change exactly once requires a log's total order.
+    // These data types apply each change exactly once, which needs a replicated log, so the service must stay in a
+    // log-based mode.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
@@ -71,7 +71,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // An issuer must have no capacity limit: a terminal would mistake overload for a decline.
+    // A card issuer must have no capacity limit, because a card terminal would mistake overload for a declined
+    // sale.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

@@ -1,4 +1,3 @@
-/** The current state of interbank payments as plain data: balances, pending calls and each phone's last payment. */
 import { isServed } from '../measure/availability.ts';
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import type { Payment } from '../datatypes/flow/record.ts';
@@ -14,7 +13,6 @@ import { accountsAt, moneyIn, payersAt, paymentsAt, paymentsIn } from './money.t
 import type { Money, Posted } from './money.ts';
 import type { Simulation } from './simulation.ts';
 
-/** Counts of the payment outcomes that clients saw, and of how pending payments ended at the switch. */
 export interface PaymentTally {
   /** Number of finished payments. `answered` counts those approved or declined in time. */
   readonly asked: number;
@@ -22,19 +20,21 @@ export interface PaymentTally {
   /** Payments refused by an open circuit breaker. */
   readonly turnedAway: number;
   readonly werePending: number;
-  /** Payments that their phones still show as pending. */
+  /** Payments that their clients still see as pending. */
   readonly pending: number;
   readonly paidLate: number;
   /** Pending payments that were later refunded or never debited. */
   readonly returnedLate: number;
   /** When the switch last got a bank's final reply for a pending payment; 0 if it has got none. */
   readonly lastKnownAt: Micros;
-  /** Payments that do not involve the bank with the most timeouts, since its first one. Null if no bank timed out. */
+  /**
+   * Counts of the payments that do not involve the bank with the most timeouts, made since that bank's first
+   * timeout. Null if no bank timed out.
+   */
   readonly bystanders:
     (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string }) | null;
 }
 
-/** What a phone has learned from status checks of a pending payment. */
 export interface PendingPaymentStatus {
   readonly checks: number;
   readonly nextAt: Micros | null;
@@ -52,23 +52,26 @@ export interface TrackedPayment extends Pick<
   readonly amount: number;
   /** Null if the payment was never pending. */
   readonly learned: PendingPaymentStatus | null;
-  /** Number of this phone's earlier payments that are still pending. */
+  /** Number of this client's earlier payments that are still pending. */
   readonly earlier: number;
-  // The fields below are known to the simulator but not to the phone.
-  /** The payment's stage at the switch; null if it has not arrived there. */
+  // The fields below are known to the simulator but not to the client.
+  /** The payment's stage at the payment switch; null if it has not arrived there. */
   readonly stage: Stage | null;
   readonly way: readonly ServiceCallHop[];
   /** What the banks have posted; null if their ledgers cannot be read now. */
   readonly posted: Posted | null;
-  /** When the switch next retries a bank; null if it is not waiting for one. */
+  /** When the payment switch next retries a bank; null if it is not waiting for one. */
   readonly againAt: Micros | null;
-  /** When the switch learned the outcome; null if it has not, or called no bank. */
+  /** When the payment switch learned the outcome; null if it has not, or called no bank. */
   readonly knownAt: Micros | null;
 }
 
 export interface BankView {
   readonly service: string;
-  /** The account in the bank's value labels: that of its first phone, else its first account. */
+  /**
+   * The account whose balance the map shows for this bank: that of its first user-driven client, else its first
+   * account.
+   */
   readonly account: Key;
   /** Number of the switch's calls that this bank has not answered. */
   readonly calls: number;
@@ -80,9 +83,12 @@ export interface PaymentsView {
   readonly money: Omit<Money, 'posted' | 'change'> | null;
   readonly tally: PaymentTally;
   readonly banks: readonly BankView[];
-  /** Value labels by slot: a bank's balance of `account`, or the switch's open payments. Null if down or neither. */
+  /**
+   * By replica index, the number shown on the map: a bank's balance of `account`, or the payment switch's open
+   * payments. Null if the replica is down or is neither.
+   */
   readonly signs: readonly (number | null)[];
-  /** The last payment of each phone that has made one, by client id. */
+  /** The last payment of each user-driven client that has made one, by client id. */
   readonly phones: Readonly<Record<string, TrackedPayment>>;
 }
 
@@ -98,7 +104,6 @@ const lastAnswerAt = (hops: readonly ServiceCallHop[]): Micros =>
 const isPending = (flows: FlowQueries, id: OperationId): boolean =>
   flows.inquiry(id)?.told === null;
 
-/** True if the payment is from or to this bank. */
 export const needsBank = (record: OperationRecord, bank: string): boolean =>
   [record.op.key, String(paymentFieldsOf(record)?.['to'])].some(
     (address) => bankOf(address) === bank,
@@ -154,7 +159,7 @@ function pendingStatusOf(flows: FlowQueries, id: OperationId): PendingPaymentSta
   return { checks, nextAt, last: seen && { stage, at: seen.at }, told };
 }
 
-/** Describes the last of `own`, which holds all payments of one phone. */
+/** Describes the last payment in `own`, the list of all payments by one client. */
 function trackLastPayment(
   own: readonly OperationRecord[],
   known: Known,
@@ -220,7 +225,10 @@ function signsOf(simulation: Simulation, banks: readonly BankView[]): PaymentsVi
   });
 }
 
-/** Returns null if there is no payment switch. With several, the bank views refer to the first. */
+/**
+ * Builds the UI's view of interbank payments. Null if there is no payment switch; with several, each bank's
+ * figures refer to the first.
+ */
 export function paymentsViewOf(simulation: Simulation, flows: FlowQueries): PaymentsView | null {
   const { scenario, history, hands } = simulation;
   const [caller] = Object.entries(scenario.services).find(([, one]) => payersAt(one)[0]) ?? [];

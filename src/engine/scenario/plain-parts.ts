@@ -25,11 +25,8 @@ import type { ModeSwitch } from './mode-switch.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
 
 interface PartsOf<P extends RunningRecord> {
-  /** Protocol records by name. */
   readonly protocols: Readonly<Record<string, P>>;
-  /** The preset of each mode. */
   readonly rules: ModePresets;
-  /** Returns the data type lookup for a service's keys. */
   readonly kindsOf: (service: ServiceSettings) => KindOf;
 }
 
@@ -44,7 +41,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly flows: { readonly flowing: typeof flowing; readonly of: typeof flowsOf };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
-  /** Measures for a subset of keys, and per-replica read status. */
+  /** Functions that compute the measures for a subset of keys, and whether each replica would serve a read. */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
     readonly looksAt: typeof readStatusAt;
@@ -52,7 +49,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Not needed: the Raft-only engine has only wallets, which accept every payment request. */
+  /** This request check is not needed: the Raft-only engine has only wallets, which accept every payment request. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

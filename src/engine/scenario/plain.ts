@@ -1,4 +1,4 @@
-/** Resolves the opening scenario without the schema, so that it can run before the validator loads. */
+/** Resolves the scenario of the guided intro without the schema, so that it can run before the validator loads. */
 import { mumbai } from './library/mumbai.ts';
 import { plainParts } from './plain-parts.ts';
 import type { Intervention, Mode, Run, Scenario } from './types.ts';
@@ -43,7 +43,6 @@ export function withMode(scenario: Scenario, mode: Mode | undefined): Scenario {
   return draft;
 }
 
-/** Sets the switchable services to `mode`, in place. */
 export function applyMode(draft: Scenario, mode: Mode | undefined): void {
   if (mode === undefined) return;
   for (const service of Object.values(draft.services)) {

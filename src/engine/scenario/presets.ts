@@ -8,16 +8,13 @@ import type { Levels, ModePreset } from '../protocol/record.ts';
 import { isSerial } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
-/** A service with its mode's preset applied, from which replicas are built. */
 export interface ResolvedService extends Levels {
   readonly id: string;
   readonly mode: Mode;
-  /** Name of the protocol that runs the service. */
   readonly protocol: string;
   readonly hosts: readonly string[];
   readonly serviceMicros: number;
   readonly initial: Readonly<Record<string, number>>;
-  /** The service as written in the scenario. */
   readonly settings: ServiceSettings;
 }
 
@@ -26,11 +23,9 @@ export type ModePresets = Readonly<Record<string, ModePreset>>;
 
 export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
 
-/** The modes that a protocol implements. */
 export const modesOf = (protocol: string): readonly Mode[] =>
   MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 
-/** The service's own settings for a protocol; empty if it has none. */
 export function protocolSettingsOf(
   settings: ServiceSettings,
   protocol: string,
@@ -63,8 +58,8 @@ export function resolveService(
 }
 
 /**
- * Resolves a service in `mode`, as after a switch. Levels set for a tunable mode are dropped in other modes, where
- * they could make AP refuse requests. Levels set on a service of any other mode apply in every mode.
+ * Resolves a service in `mode`, as after a switch. Read and write levels set on a tunable service are dropped in
+ * other modes, where they could make AP refuse requests. Levels set on any other service apply in every mode.
  */
 export function resolveServiceInMode(
   id: string,
@@ -79,7 +74,7 @@ export function resolveServiceInMode(
   return { ...service, read, write, quorum, readRepair };
 }
 
-/** Resolves all services in scenario order, which is also slot order. */
+/** Resolves all services in scenario order, which is also the order in which their replicas are numbered. */
 export function resolveServices(scenario: Scenario, presets?: ModePresets): ResolvedService[] {
   return Object.entries(scenario.services).map(([id, settings]) =>
     resolveService(id, settings, presets),

@@ -68,7 +68,6 @@ const isBounded = (keys: KeySettings): boolean =>
 const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
   !flow || !undoesCredit(flow);
 
-/** True if some key group had the property in `was` and lacks it in `is`. */
 const loses = (
   was: ServiceSettings,
   is: ServiceSettings,
@@ -84,7 +83,7 @@ function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
   return record.readsAlone?.(protocolSetup(service, scenario)) === true;
 }
 
-/** True if the run has changed something in the service that the invariant depends on in `before`. */
+/** True if the run has changed a setting of service `id` on which the invariant depended in the scenario `before`. */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
@@ -96,7 +95,6 @@ function isUndermined(name: InvariantName, before: Scenario, played: Played, id:
   return name === 'linearizable' && modes.some((mode) => readsAlone(played.scenario, id, mode));
 }
 
-/** True if the invariant has been guaranteed from the start of the run until now. */
 export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Played): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;

@@ -1,4 +1,3 @@
-/** Builds the `ProtocolSetup` for a scenario's service. */
 import type { KindOf } from '../datatypes/record.ts';
 import { allWallets } from '../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../model.ts';

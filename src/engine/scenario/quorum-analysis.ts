@@ -3,7 +3,7 @@
  * can still read and write under each named cut once it is detected. A test compares this with simulated runs.
  */
 import type { Key } from '../model.ts';
-import { dynamo } from '../protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
 import { requirement } from '../protocol/dynamo/levels.ts';
 import type { Requirement } from '../protocol/dynamo/levels.ts';
 import { regionOf } from '../protocol/dynamo/placement.ts';
@@ -22,7 +22,6 @@ import { resolveService } from './presets.ts';
 import { sidesOf } from './sides.ts';
 import type { ConsistencyLevelName, Scenario } from './types.ts';
 
-/** How many replicas a consistency level needs, and where. */
 export interface LevelRequirement {
   readonly need: number;
   readonly where: 'anywhere' | 'own-region' | 'every-region';
@@ -56,7 +55,6 @@ export interface CutAbility {
   readonly sides: readonly SideAbility[];
 }
 
-/** The replication factor N. */
 export interface ReplicationFactor {
   readonly count: number;
   /** The maximum for `count`: the number of hosts, in total or in the smallest region. */
@@ -81,7 +79,9 @@ export interface QuorumAnalysis {
 /** Analyses the quorums of service `id` for `key`, which matters if not every host stores it. */
 export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
   const service = resolveService(id, scenario.services[id]!);
-  const config = resolveDynamoConfig(protocolSetup(service, scenario, { protocol: dynamo.name }));
+  const config = resolveDynamoConfig(
+    protocolSetup(service, scenario, { protocol: dynamoProtocol.name }),
+  );
   const walk = walkUnder(config, key);
   const { write, read, shared, sharedAtHome } = leastSharing(config, walk);
   const of = { config, walk, hosts: service.hosts };

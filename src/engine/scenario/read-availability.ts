@@ -1,24 +1,20 @@
-/** Predicts whether a replica would serve a read now, from its state and the peers it can reach. */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { formsMajority } from '../measure/voters.ts';
 import type { Key, Micros } from '../model.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
-/** A replica would serve the read. `age` is the staleness bound it would state, if any. */
+/** The status of a replica that would serve a read. `age` is the staleness bound it would state, if any. */
 export interface ReplicaReadStatus {
   readonly age?: Micros;
 }
 
-/** A service's current protocol record and setup. */
 interface ActiveProtocol {
   readonly record: RunningRecord;
   readonly ground: ProtocolSetup;
 }
 
 interface LiveQueries {
-  /** The live replicas that `slot` can reach, including itself. */
   readonly reachedFrom: (slot: Slot) => readonly ReplicaView[];
-  /** The replica's monotonic clock. */
   readonly steady: (slot: Slot) => Micros;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Reconciles replies with balances in a system that approves payments first. Conflicts are found per payment.
- * Their amounts always add up to `told` (from replies alone) minus `covered` (from balances alone).
+ * Reconciles replies with balances in a system that approves payments before booking them. Mismatches
+ * ("conflicts") are found per payment. Their amounts always add up to the total acknowledged (`told`) minus the
+ * total debited (`covered`).
  */
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
@@ -34,7 +35,7 @@ export interface Conflict {
   readonly key: Key;
   /** The payment. For `below-zero`, all payments that some payer had not seen, in order. */
   readonly payments: readonly Paid[];
-  /** This conflict's contribution to `told` minus `covered`. */
+  /** This conflict's contribution to the gap between the total acknowledged and the total debited. */
   readonly rupees: number;
   /** For `below-zero`: the balance before these payments. */
   readonly from?: number;
@@ -50,7 +51,7 @@ export interface Reconciliation {
   readonly covered: number;
 }
 
-/** A payment accepted this shortly before a batch is not late if it takes the next one. */
+/** A payment accepted within this time before a batch does not count as late if it is settled in the next batch. */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {

@@ -49,7 +49,6 @@ export function checkReferences(scenario: Scenario): ValidationFailure | null {
   return checkReach(scenario) ?? checkTraffic(scenario);
 }
 
-/** Returns the first problem of every check. */
 export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
   const names = scenarioIdsOf(scenario);
   const found = CHECKS.flatMap((check) => check(scenario, names)?.problem ?? []);
@@ -57,7 +56,6 @@ export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
   return [checkReach(scenario), checkTraffic(scenario)].flatMap((each) => each?.problem ?? []);
 }
 
-/** Checks that a run's interventions refer to things in its scenario. */
 export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {
   return checkInterventions(run.interventions, 'interventions', scenario, scenarioIdsOf(scenario));
 }
@@ -97,7 +95,6 @@ function checkClasses(classes: ClassLatencies | undefined, path: string): Valida
   return null;
 }
 
-/** Checks that each path joins two different known sites and is unique. Connectivity is not checked here. */
 function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   const seen = new Set<string>();
   for (const [index, { from, to, latency, classes }] of (scenario.paths ?? []).entries()) {
@@ -177,7 +174,6 @@ function checkReach(scenario: Scenario): ValidationFailure | null {
   return null;
 }
 
-/** Returns a cached lookup of the sites reachable from a site. */
 function reachOf({ sites, fibres }: Scenario): (site: string) => ReadonlySet<string> {
   const neighbours = new Map<string, string[]>(sites.map((site) => [site.id, []]));
   for (const { a, b } of fibres) {

@@ -1,4 +1,3 @@
-/** Resolves the names in an intervention to the indices that the kernel uses. */
 import type { HostPair } from '../kernel/pairs.ts';
 import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
 import { operationId } from '../model.ts';
@@ -7,7 +6,6 @@ import { replicasOn } from '../protocol/record.ts';
 import { parseSetPath } from './set-path.ts';
 import type { Intervention, Mode, Scenario } from './types.ts';
 
-/** A name that does not exist in the scenario. */
 interface Unknown {
   readonly unknown: string;
 }
@@ -34,7 +32,6 @@ export type Switching = (
   at: Micros,
 ) => { readonly protocol: ProtocolInfo; readonly succeed: ModeTransition };
 
-/** Returns the intervention with indices instead of names, or the first unknown name. */
 export function resolveIntervention(
   scenario: Scenario,
   intervention: Intervention,
@@ -156,7 +153,8 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // A client moved back to its original host returns to its home site, which may have no host.
+      // A client moved back to its original host returns to its own original site, which need not be that host's
+      // site.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

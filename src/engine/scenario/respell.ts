@@ -58,7 +58,10 @@ function referencesOf(scenario: UnknownFields): References {
   );
 }
 
-/** Respells each reference to match its declaration. `field` is the name of the field holding `data`. */
+/**
+ * Normalizes the spelling of each reference to match its declaration. `field` is the name of the field holding
+ * `data`.
+ */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
@@ -72,7 +75,10 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/** Respells a change of kind `act`, whose fields are defined by the data types rather than the schema. */
+/**
+ * Normalizes the spelling of a type-specific operation (`act`), whose fields are defined by the data types rather
+ * than the schema.
+ */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));
@@ -131,7 +137,6 @@ export function respelledScenario(data: unknown): unknown {
   return { ...scenario, strategies };
 }
 
-/** Normalizes the spelling of a run, whose scenario is inline or a built-in name. */
 export function respelledRun(data: unknown): unknown {
   if (!isFields(data)) return data;
   const { scenario: written, ...rest } = data;
@@ -149,6 +154,5 @@ export function respelledRun(data: unknown): unknown {
   return { scenario: name ?? (isFields(written) ? scenario : written), ...run };
 }
 
-/** The name of the built-in scenario that matches `text`, if any. */
 export const builtInName = (text: string): string | undefined =>
   matcher(BUILT_IN.map(({ name }) => name))(text);

@@ -28,7 +28,6 @@ const corrected =
       ),
     );
 
-/** The services that replicate by a log. */
 const logged = ({ services }: Played): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
@@ -43,7 +42,6 @@ const hasKeys =
   ({ services }: Played): boolean =>
     services.flatMap(keysOf).some(holds);
 
-/** The services that merge CRDTs without a log. */
 const merging = (played: Played): readonly ResolvedService[] =>
   played.services.filter(
     (service) => !logged(played).includes(service) && mergesAny(service.settings),
@@ -107,7 +105,7 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** With as-shipped defaults, hints wait for the handoff timer even after their owner returns. */
+  /** With the real systems' defaults (`asShipped`), hints wait for the handoff timer even after their owner returns. */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** A Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
@@ -121,7 +119,10 @@ const DIFFERENCES = {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
-  /** A refusal at a partition limit or share limit is `failed`. Both limits also apply to a negative `add`. */
+  /**
+   * A refusal because a replica has reached its spending limit or used up its share counts as `failed`. Both
+   * limits also apply to a negative `add`.
+   */
   'limits-fail': {
     since: 5,
     meets: hasKeys(
@@ -129,7 +130,7 @@ const DIFFERENCES = {
         kind === 'shares' || kind === 'terminal' || (join === 'merge' && limit !== undefined),
     ),
   },
-  /** A change to a full key fails with `size-limit`. */
+  /** A change to a key that has reached its size limit fails with `size-limit`. */
   'size-limit': {
     since: 5,
     meets: (played) => played.services.some((service) => mayFill(played, service)),
@@ -138,9 +139,9 @@ const DIFFERENCES = {
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
   /** A half-open circuit breaker admits no other request until its trial ends. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
-  /** With as-shipped defaults, Raft has etcd's sticky leader, disk stalls and request timeout. */
+  /** With the real systems' defaults (`asShipped`), Raft has etcd's sticky leader, disk stalls and request timeout. */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
-  /** With as-shipped defaults, a coordinator stamps with its raw clock. */
+  /** With the real systems' defaults (`asShipped`), a coordinator timestamps writes with its raw clock. */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },
 } as const satisfies Record<
   string,
@@ -149,7 +150,6 @@ const DIFFERENCES = {
 
 export type EngineDifference = keyof typeof DIFFERENCES;
 
-/** The behaviour changes since `revision` that may affect this run. */
 export function differencesSince(
   revision: number,
   scenario: Scenario,

@@ -1,7 +1,3 @@
-/**
- * Checks a run's history against each consistency model and the wallet rules, adding what replica state shows
- * about convergence.
- */
 import { judgeDomain } from '../checker/domain/judge.ts';
 import type { DomainJudged, Scope } from '../checker/domain/judge.ts';
 import { modelReportOf } from '../checker/model-report.ts';
@@ -40,18 +36,16 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // CRDTs are exempt, since they keep both of two changes made from one version.
+    // Check only registers for double booking: a CRDT keeps both of two changes made from one version.
     doubleBooking: where(isRegisterAt),
-    // Payments and orders are exempt: they draw on an account elsewhere, not on their own key.
+    // Do not check payments and orders for overselling: they draw on an account elsewhere, not on their own key.
     overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }
 
-/** A run's state at one moment, taken from the simulation or from the page. */
 export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
-  /** The service's current mode. */
   mode(service: string): Mode;
   /** By link: the position of its cut, or negative if it is intact. */
   readonly cuts: readonly number[];
@@ -59,7 +53,6 @@ export interface RunSnapshot {
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
 }
 
-/** True if nothing is cut, blocked, held, paused or down. */
 function isFaultFree({ cuts, faults, replicas }: RunSnapshot): boolean {
   return (
     cuts.every((place) => place < 0) &&
@@ -68,7 +61,6 @@ function isFaultFree({ cuts, faults, replicas }: RunSnapshot): boolean {
   );
 }
 
-/** True if no intervention is adding link delay, loss or disk latency. */
 const isQuick = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
   Object.keys(fibres).length === 0 &&
   Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);

@@ -96,7 +96,6 @@ export const CONSISTENCY_LEVEL_NAMES = level.options;
 
 const levelOrCount = v.union([level, integer(1, LIMITS.hosts)], 'level');
 
-/** The optional settings schema of each protocol, by protocol name. */
 function settingsOf<T extends Record<string, { readonly settings: v.GenericSchema }>>(
   protocols: T,
 ): { [Name in keyof T]: v.ExactOptionalSchema<T[Name]['settings'], undefined> } {
@@ -331,14 +330,13 @@ export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | 
   return named.ok ? null : named.problem;
 }
 
-/** Validates a scenario but not its strategies, for use once a run has applied its choice. */
+/** Validates a scenario but not its list of strategies, for use once a run has applied the strategy it chose. */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;
   return checkReferences(shape.value) ?? shape;
 }
 
-/** Validates a scenario given as plain data. */
 export function parseScenario(data: unknown): Parsed<Scenario> {
   const parsed = parseChosen(data);
   return parsed.ok ? (checkStrategies(parsed.value, parseChosen) ?? parsed) : parsed;
@@ -392,7 +390,6 @@ function inOrder(run: Run): Parsed<Run> {
   return checkRunReferences(value, value.scenario) ?? passed(value);
 }
 
-/** Parses and validates the text of a scenario file. */
 export function loadScenario(text: string): Parsed<Scenario> {
   if (text.length > LIMITS.text)
     return refused('too-large', '', { limit: LIMITS.text, of: 'characters' });

@@ -1,4 +1,3 @@
-/** Validates services: their hosts exist, and their key and protocol settings fit. */
 import { checkIds, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
@@ -56,7 +55,6 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
   return null;
 }
 
-/** Checks that a key group's options, join and unit are valid for its data type. */
 function checkKind(
   { kind, join = 'last-writer', unit, limit, every, flow }: KeySettings,
   path: string,
@@ -72,7 +70,8 @@ function checkKind(
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
   const { join: merges, siblings, greatest }: Kind = KINDS[kind];
-  // Shares cannot use last-write-wins, which would forget sales and sell the same stock again.
+  // A stock split into per-replica shares cannot use last-write-wins, which would forget sales and sell the same
+  // stock again.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),

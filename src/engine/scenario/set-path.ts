@@ -1,6 +1,7 @@
-/** The paths that a `set` intervention may change. */
-
-/** `loss` is a probability with at most six decimals. `extra` and `disk` are whole microseconds. */
+/**
+ * What a `set` intervention changes: a link's `loss` (a probability with at most six decimals), or a link's
+ * `extra` latency or a host's `disk` delay (whole microseconds).
+ */
 export type SetWhat = 'loss' | 'extra' | 'disk';
 export interface SetTarget {
   readonly what: SetWhat;
@@ -8,7 +9,7 @@ export interface SetTarget {
   readonly id: string;
 }
 
-/** Scale of a `loss` value in share links, which carry only integers. */
+/** Factor by which a `loss` probability is multiplied in share links, which carry only integers. */
 export const SHARES = 1_000_000;
 
 /** Parses `fibres.ID.loss`, `fibres.ID.extra` or `hosts.ID.disk`. Returns null for any other path. */

@@ -21,8 +21,8 @@ import { STRATEGY, settingsOfStrategy } from './strategies.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
 /**
- * Returns a fresh copy of the scenario that a run executes: mode and settings applied, crowd expanded, disabled
- * timeline entries removed. Fails on an unknown name, path or reference, or an invalid value.
+ * Returns a fresh copy of the scenario that a run executes: mode and settings applied, background clients
+ * generated, disabled timeline entries removed. Fails on an unknown name, path or reference, or an invalid value.
  */
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
@@ -32,7 +32,10 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
   return checkRunReferences(run, expanded) ?? passed(expanded);
 }
 
-/** The run's scenario as it would be saved to a file: disabled entries kept, crowd not expanded. */
+/**
+ * The run's scenario as it would be saved to a file: disabled timeline entries kept, background clients not
+ * generated.
+ */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
   return explicit.ok && isAsShipped(run)
@@ -40,7 +43,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The values that a run sets itself, which as-shipped defaults do not override. */
+/** The values that a run sets itself, which the real systems' defaults (`asShipped`) do not override. */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

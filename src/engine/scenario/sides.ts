@@ -1,18 +1,16 @@
-/** Computes and names the sides of a partition. */
 import type { Availability, Period } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
 export interface Side {
   /**
-   * The scenario's name for exactly these hosts, or else their regions and sites joined by '+'. A compass name is
-   * used only if it is geographically true.
+   * The scenario's name for a partition side with exactly these hosts, or else their regions and sites joined by
+   * '+'. A name such as "north" is used only if it is geographically true.
    */
   readonly name: string;
   /** Host ids, in scenario order. */
   readonly hosts: readonly string[];
 }
 
-/** Maps each site id to a representative of its connected component. */
 function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<string, string> {
   const root = new Map(scenario.sites.map((site) => [site.id, site.id]));
   for (const fibre of scenario.fibres) {

@@ -24,10 +24,10 @@ export type { ReplicaReadStatus } from './read-availability.ts';
 export type InterventionRefusal =
   { kind: 'changes-nothing' } | { kind: 'in-the-past' } | { kind: 'unknown-entity'; what: string };
 
-/** A timestamped protocol note or kernel event that can be described to the user. */
+/** A timestamped protocol or kernel event that can be described to the user. */
 export interface NoteRecord {
   readonly time: Micros;
-  /** Replica slot, or -1 if the event concerns no replica. */
+  /** The replica's run-wide index, or -1 if the event concerns no replica. */
   readonly slot: number;
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
@@ -46,13 +46,13 @@ export interface Faults {
 }
 
 export interface MessageFaults {
-  /** Messages held by an intervention, keyed by flight number. */
+  /** Messages held by an intervention, keyed by message id. */
   readonly held: Readonly<Record<number, MessageName>>;
   /** Times of interventions whose target message does not exist in this run. */
   readonly inVain: readonly Micros[];
 }
 
-/** State of a link that an intervention has degraded or that is in a storm. */
+/** State of a link that an intervention has degraded, or that is in a storm (a period of added delay and loss). */
 export interface FibreFault {
   /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
@@ -77,11 +77,9 @@ export interface Simulation {
   readonly scenario: Scenario;
   /** Time of the last event processed, or the last `runUntil` target. */
   readonly now: Micros;
-  /** Events processed so far. */
   readonly events: number;
   /** Message counts so far, including client requests and replies. */
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
-  /** Processes every event with time <= t. */
   runUntil(t: Micros): void;
   /** Time of the next event or scripted intervention, or Infinity if there is none. */
   nextAt(): Micros;
@@ -96,7 +94,6 @@ export interface Simulation {
    */
   replay(intervention: Intervention): void;
   clone(): Simulation;
-  /** Hash of all events so far, as 16 hex digits. */
   traceHash(): string;
   /** The first 32 bits of the trace hash, unsigned. Stored in share links. */
   prefixHash(): number;
@@ -107,9 +104,9 @@ export interface Simulation {
   /** Operations invoked by interventions rather than by workloads, in invocation order. */
   readonly hands: readonly OperationRecord[];
   operation(id: OperationId): OperationRecord | undefined;
-  /** Notes recorded by replicas. Empty unless the simulation was created with note recording on. */
+  /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
-  /** Times of replica notes and of leader changes. Empty if the event log is off. */
+  /** Times of protocol events and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led'>;
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
@@ -118,31 +115,27 @@ export interface Simulation {
    * whole run.
    */
   measures(part?: KeySubset): PartMeasures;
-  /** The client's status for each of the four session guarantees. */
   session(client: ClientId): SessionStatus;
 
-  /** Replicas, indexed by slot. */
+  /** The replicas of all services, by run-wide index (`Slot`). */
   readonly replicas: readonly ReplicaView[];
   facts(slot: number): ReplicaFacts | undefined;
   held(slot: number, key: Key): Value | undefined;
-  /** The initial content of a key. */
   begins(service: string, key: Key): Content;
   /** Display form of a key's content, or null if the key holds a plain rupee balance. */
   show(service: string, key: Key, content: Content): DisplayValue | null;
   /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
   /**
-   * What a read at each replica would return now (null if nothing), indexed by slot. The array spans the slots of
-   * all services.
+   * For each replica, whether it would serve a read now and with what staleness bound; null if it would not.
+   * Indexed by run-wide replica index, across all services.
    */
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
-  /** True if built with the full engine, which is required to switch a service's mode. */
+  /** True if built with the full engine rather than the Raft-only one. Switching a service's mode requires it. */
   readonly whole: boolean;
-  /** The service's current mode, after any mode switches. */
   mode(service: string): Mode;
-  /** Hosts that store a replica of the key. */
   keepers(service: string, key: Key): readonly string[];
   /**
    * Voter groups for a key, as known to the hosts in `among`; a decision needs a majority of each group. Each side

@@ -10,7 +10,6 @@ export const STRATEGY = 'strategy';
 
 const NONE: readonly Setting[] = [];
 
-/** The last strategy selected in the run's settings, or null. */
 export const strategyOf = ({ settings }: Pick<Run, 'settings'>): Setting['value'] | null =>
   settings.findLast(({ path }) => path === STRATEGY)?.value ?? null;
 
@@ -31,7 +30,6 @@ export function settingsOfStrategy(
       });
 }
 
-/** Removes the scenario's strategies, and their names from each invariant's `promisedIn`. */
 function withoutStrategies(scenario: Scenario): Scenario {
   const { strategies, invariants, system: _, ...rest } = scenario;
   const remaining = invariants?.map((each) => ({
@@ -51,7 +49,10 @@ export function checkStrategies(
 ): ValidationFailure | null {
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
-    /** Validates the scenario with the first `count` settings. `in` blames the path or the value. */
+    /**
+     * Validates the scenario with the first `count` settings applied. The result's `in` says whether the setting's
+     * path or its value is at fault.
+     */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
       for (const { path, value } of settings.slice(0, count)) {

@@ -28,7 +28,6 @@ export interface Topology {
   readonly world: World;
 }
 
-/** Returns a lookup from id to list index. The lookup throws on an unknown id. */
 function indexOf(items: readonly { readonly id: string }[]): (id: string) => number {
   const positions = new Map(items.map(({ id }, position) => [id, position]));
   return (id) => {
@@ -125,7 +124,8 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: after a mode switch, the new protocol's messages count as about header size.
+  // Simplification: after a mode switch, messages are still sized by the original protocol, so the new protocol's
+  // count as about one header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES

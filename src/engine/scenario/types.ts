@@ -62,7 +62,7 @@ export interface Fibre {
   duplication?: number;
   /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
   capacity?: number;
-  /** Only changes how the map draws it. Absent: a cable. */
+  /** Affects only how the map draws the link. Absent means a cable. */
   medium?: 'satellite';
 }
 
@@ -94,7 +94,7 @@ export interface ServiceSettings extends ProtocolSettings {
   initial: Record<Key, number>;
   /** Data types of keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
-  /** How phones poll the status of a pending payment. Undefined means only manual checks. */
+  /** How clients poll the status of a pending payment. Undefined means that they check only when the user asks. */
   checks?: Checks;
   /** `read`, `write`, `quorum` and `readRepair` override the mode's preset. */
   read?: ConsistencyLevelName | number;
@@ -105,7 +105,10 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /** Delay from Pending to the first poll. `pause` is the delay from the first poll to the second. */
+  /**
+   * Delay from when a payment becomes pending to the first poll. `pause` is the delay from the first poll to the
+   * second.
+   */
   first: Micros;
   pause: Micros;
   /** Backoff factor applied to each further pause. */
@@ -114,7 +117,7 @@ export interface Checks {
   most: number;
 }
 
-/** A client: either a named phone driven by interventions, or a crowd member with a workload. */
+/** A client: either a named person driven by the user or a script, or a background client with a workload. */
 export interface ClientSettings {
   id: string;
   /** The client's site id. `lon` and `lat` optionally give the client its own coordinates. */
@@ -128,7 +131,7 @@ export interface ClientSettings {
   access: LatencySpec;
   /** Deadline of one operation. */
   deadline: Micros;
-  /** True if the client's phone offers only reads, such as a viewer of a station board. */
+  /** True if the client's on-screen phone offers only reads, as for someone viewing a station's display board. */
   onlyReads?: boolean;
   /** How often to retry a failed operation before the deadline; 0 = never. */
   retries?: number;
@@ -137,7 +140,7 @@ export interface ClientSettings {
    * Undefined means only rejected requests are retried.
    */
   retryAfter?: Micros;
-  /** Wallet key of a named phone. */
+  /** The wallet key of a named, user-driven client. */
   key?: Key;
   workload?: Workload;
   /** Makes this client read back another client's writes. Replaces `workload`. */
@@ -174,20 +177,23 @@ export interface Workload {
   removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   change?: 'pay' | 'add';
-  /** Addresses or address prefixes. Each write pays one of them through an interbank service. */
+  /** Payee addresses or address prefixes. Each write pays one of them through an interbank service. */
   payees?: Key[];
   /** Multiplies the request rate by `times` between `start` and `end`. */
   rush?: { start: Micros; end: Micros; times: number };
 }
 
 /**
- * Background clients with their own wallets, separate from the phones'. crowd.ts expands them into clients
- * `crowd-1`... and keys `family-1`... Enable with `--set crowd.size=200`.
+ * Background clients with their own wallets, separate from those of the named clients. crowd.ts expands them into
+ * clients `crowd-1`... and keys `family-1`... Enable with `--set crowd.size=200`.
  */
 export interface Crowd {
-  /** Number of clients; 0 disables the crowd. */
+  /** Number of background clients; 0 means none. */
   size: number;
-  /** Its customers are numbered before the scenario's clients, so that adding a client leaves their requests as they are. */
+  /**
+   * If true, background clients are numbered before the scenario's own, so that adding a named client does not
+   * change their random requests.
+   */
   first?: boolean;
   /** Defaults to the scenario's first service. */
   service?: string;
@@ -252,7 +258,10 @@ export interface Scenario {
   invariants?: ScenarioInvariant[];
   /** Named sets of settings, selected by a run's `strategy` setting and applied before its mode. */
   strategies?: Record<string, Setting[]>;
-  /** The service and key that the UI focuses on. Defaults to the first phone's, else the first key. */
+  /**
+   * The service and key that the UI displays. Defaults to those of the first user-driven client, else to the first
+   * key.
+   */
   shown?: ScenarioFocus;
   /**
    * The system that it belongs to: the name of a built-in one, or all of its record but the scenario, or
@@ -329,7 +338,10 @@ export type Intervention =
    * paused. Pending reads fail; other pending operations get an unknown outcome.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
-  /** Replies manually in the host's place: rejects the client's next request, or returns `tells` to its next read. */
+  /**
+   * The user replies in the host's place: this rejects the client's next request, or returns the value `tells` to
+   * its next read.
+   */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
    * Acts on one message. `drop` loses it with no retransmission. `double` sends it again. `hold` keeps it at its
@@ -370,7 +382,7 @@ export interface MessageName {
   nth?: number;
 }
 
-/** A request from a phone: `check` is a read, `change` is a write. */
+/** A request made by the user or a script: `check` is a read, `change` is a write. */
 export type ClientRequest =
   { kind: 'check'; key: Key } | { kind: 'change'; key: Key; change: Change | Replacement };
 

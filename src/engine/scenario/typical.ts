@@ -1,10 +1,12 @@
-/** Summarizes a latency distribution by its minimum, median and 99th percentile. */
-import { sample } from '../kernel/delay.ts';
+import { sampleDelay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { delayRangeOf } from './model-card.ts';
 import type { LatencySpec } from './types.ts';
 
-/** Number of samples. They need sorting, because a mixture's components are sampled in sequence. */
+/**
+ * Number of samples, taken at evenly spaced draws. They still need sorting, because a mixture yields its
+ * components one after another.
+ */
 const DRAWS = 2000;
 
 export interface TypicalLatency {
@@ -15,9 +17,9 @@ export interface TypicalLatency {
 }
 
 export function typicalOf(latency: LatencySpec): TypicalLatency {
-  const delays = Array.from({ length: DRAWS }, (_, i) => sample(latency, (i + 0.5) / DRAWS)).sort(
-    (a, b) => a - b,
-  );
+  const delays = Array.from({ length: DRAWS }, (_, i) =>
+    sampleDelay(latency, (i + 0.5) / DRAWS),
+  ).sort((a, b) => a - b);
   return {
     least: delayRangeOf(latency).least,
     median: delays[DRAWS / 2 - 1]!,

@@ -1,4 +1,7 @@
-/** An injected protocol bug, with the property it violates and the swarm profile that exposes it. */
+/**
+ * An injected protocol bug, with the property it violates and the constraints on random runs (`Profile`) that
+ * expose it.
+ */
 import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
 import type { KeySettings } from '../scenario/types.ts';
@@ -11,7 +14,10 @@ export interface Bug {
   readonly promise: string;
   /** The mergeable data type that the bug needs, if any. */
   readonly kind?: KeySettings['kind'];
-  /** Settings and fault mix only. Never a seed or schedule: the swarm must find the bug itself. */
+  /**
+   * Holds only settings and a fault mix, never a seed or schedule, because random testing must find the bug by
+   * itself.
+   */
   readonly profile: Profile;
 }
 

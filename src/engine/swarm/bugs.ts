@@ -1,4 +1,3 @@
-/** All injectable protocol bugs. */
 import type { Bug } from './bug.ts';
 import { DYNAMO_BUG_CASES } from './dynamo/bugs.ts';
 import { PAYMENT_BUG_CASES } from './raft/payment-bugs.ts';

@@ -32,7 +32,6 @@ export class Dice {
     return items[this.below(items.length)]!;
   }
 
-  /** A random non-empty subset. */
   some<Item>(items: readonly Item[]): Item[] {
     const sure = this.below(items.length);
     return items.filter((_, at) => at === sure || this.chance(50));

@@ -34,7 +34,6 @@ import { withNemesis } from './nemesis.ts';
 import { withPayments } from './raft/paying.ts';
 import type { Profile } from './profile.ts';
 
-/** A run with an inline scenario instead of a built-in scenario's name. */
 export interface SwarmRun extends Run {
   scenario: Scenario;
 }
@@ -48,13 +47,12 @@ export const REPAIRED_AT = 40 * SECOND;
 export const RECOVERED_AT = 50 * SECOND;
 export const END = 60 * SECOND;
 
-/** Maximum clock drift in µs per second: half the default bound that leases assume. */
+/** Maximum clock drift in µs per second: half of what Raft leases tolerate by default. */
 const DRIFT = 5_000;
 
 const KEYS = ['red', 'green', 'blue'];
 const BALANCE = 1_000_000;
 
-/** Places the sites in a circle around Mumbai, so that a map can show them. */
 function drawSites(size: number): Site[] {
   // Approximates a regular polygon without trigonometry: four compass points, then diagonals.
   const around = [
@@ -72,7 +70,10 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/** Small enough that a three-hop round trip is shorter than the minimum election timeout. */
+/**
+ * Draws a link latency small enough that a round trip over three links is shorter than the minimum election
+ * timeout.
+ */
 function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
@@ -108,7 +109,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Drift only matters to Raft leases; under Dynamo it would only reduce the checkable properties.
+  // Add clock drift only under Raft, where it tests leases. Under Dynamo it would only mean that fewer properties
+  // can be checked.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -120,7 +122,7 @@ function drawHosts(
   }));
 }
 
-/** Optional Dynamo and client behaviours. Under Raft, clients use only what the profile sets. */
+/** Draws optional Dynamo and client behaviours. Under Raft, clients get none unless the profile sets them. */
 function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
@@ -145,7 +147,8 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // Long enough for any reply in a healthy system: a forward, two round trips and slow disks.
+  // The gap between requests, which also sets the deadline. Long enough for any reply in a healthy system: a
+  // forward, two round trips and slow disks.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -233,7 +236,6 @@ function serviceOf(
 /** Mergeable data types by key. Workloads update the counter; scripted requests edit the others. */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
-/** Converts the scenario to use mergeable data types instead of wallets. */
 function merged(scenario: Scenario, dice: Dice): Scenario {
   const { main } = scenario.services;
   const keys = Object.fromEntries(
@@ -259,7 +261,7 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
 /** Deterministic: the same seed and profile give the same run on every platform. */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
   const dice = new Dice(seed);
-  // A separate stream, so that these draws do not change a seed's sites, clients or faults.
+  // A separate random stream, so that these draws do not change a seed's sites, clients or faults.
   const more = new Dice(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(isLogged(mode) ? [3, 3, 5, 5, 4, 7] : [2, 3, 4, 5, 5]);
@@ -282,7 +284,8 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     name: `swarm-${seed}`,
     duration: END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
-    // TCP loses messages for good only at cuts, so half of all runs use the harsher datagram transport.
+    // Half of all runs use the harsher datagram transport, because TCP retransmits and so loses messages for good
+    // only at cuts.
     ...(new Dice(seed, 5).chance(50) && { transport: 'datagram' }),
     sites,
     fibres,
@@ -296,7 +299,8 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     ],
   };
   const clientIds = scenario.clients.map(({ id }) => id);
-  // Scheduled before the first request; each takes effect when its target message is sent.
+  // Faults on single messages. All are scheduled before the first request; each takes effect when its target
+  // message is sent.
   const touches = drawMessageFaults(
     new Dice(seed, 6),
     ids.hosts,

@@ -1,4 +1,3 @@
-/** Generates random faults, and the interventions that repair them all. */
 import type { Micros } from '../model.ts';
 import { MODES } from '../protocol/modes.ts';
 import type { Intervention, MessageName, Mode } from '../scenario/types.ts';
@@ -85,7 +84,6 @@ function drawFault(
   }
 }
 
-/** Faults between `profile.calm` and `end`, in time order. */
 export function drawFaults(
   dice: Dice,
   breakable: Breakable,
@@ -112,7 +110,6 @@ export function drawFaults(
   return faults.filter(({ at }) => at < end).toSorted((a, b) => a.at - b.at);
 }
 
-/** Repeated Raft membership changes until `end`. */
 export function drawMembershipChanges(
   dice: Dice,
   hosts: readonly string[],
@@ -134,7 +131,6 @@ export function drawMembershipChanges(
   return changes;
 }
 
-/** Draws `times` mode switches before `end`. */
 export function drawModeSwitches(
   dice: Dice,
   mode: Mode,
@@ -151,7 +147,7 @@ export function drawModeSwitches(
     });
 }
 
-/** Operations that even the slowest client completes before the faults are repaired. */
+/** Number of operations that even the slowest client completes before the faults are repaired. */
 const OPERATIONS = 22;
 /** Classes of replica-to-replica messages. `OF_CLIENTS` covers client and forwarded requests. */
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
@@ -193,7 +189,7 @@ export function drawCrdtEdits(
     const place = dice.below(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
-      // Unique items that are never removed.
+      // Each item added here is unique, so it is never removed.
       ['green', 'add', { item: `${item} ${acts.length}` }],
       ['green', 'remove', { item }],
       ['blue', 'write', { text: item }],

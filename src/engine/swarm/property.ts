@@ -5,7 +5,6 @@ import type { Intervention, Scenario } from '../scenario/types.ts';
 import { RECOVERED_AT } from './draw.ts';
 import type { RaftInvariants } from './raft/invariants.ts';
 
-/** A finished run and the Raft invariant checker that observed it. */
 export interface SwarmObservation {
   readonly simulation: Simulation;
   readonly invariants: RaftInvariants;
@@ -28,7 +27,7 @@ export interface SwarmProperty {
   readonly merging?: true;
   /** Set if the property is for payments that span several services. */
   readonly paying?: true;
-  /** Set if the property of the final mode still holds after a mode switch. */
+  /** Set if the property also applies to a run that switched into this protocol from another mode. */
   readonly afterSwitch?: true;
 }
 

@@ -1,4 +1,3 @@
-/** Runs one swarm seed: simulates a random run to its end and checks its properties. */
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Scenario } from '../scenario/types.ts';
@@ -34,7 +33,6 @@ export function firstViolatedProperty(
   return asked.find((promise) => !promise.kept(seen, knobs)) ?? null;
 }
 
-/** Creates the simulation with the observers that the properties need. */
 function observeRun(run: SwarmRun): SwarmObservation {
   const invariants = new RaftInvariants();
   const simulation = createSimulation(run, {
@@ -71,7 +69,6 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
   return broken && { seed, promise: broken.name, kind: broken.kind, run };
 }
 
-/** Maximum number of runs that shrinking may try. */
 const TRIES = 200;
 
 /**

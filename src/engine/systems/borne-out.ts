@@ -1,4 +1,3 @@
-/** A claim beside what runs came to. */
 import type { Claim } from './system.ts';
 
 export interface Borne {
@@ -6,15 +5,15 @@ export interface Borne {
   readonly mean: number;
   readonly least: number;
   readonly most: number;
-  /** Runs whose value lies in the range. */
+  /** Number of runs whose value lies in the claimed range. */
   readonly within: number;
 }
 
-/** Of a range three runs in a hundred may lie outside; what is one value holds in each. */
+/** Fraction of runs that may lie outside a claimed range. A claim of an exact value must hold in every run. */
 const OUTSIDE = 0.03;
 const MANY = 100;
 
-/** `values`: one from each run, at least one. */
+/** Checks a case study's claim against the measured `values`, one per run. `values` must not be empty. */
 export function borneOut(claim: Pick<Claim, 'range' | 'mean'>, values: readonly number[]): Borne {
   const [least, most] = claim.range;
   const [low, high] = (values.length >= MANY && claim.mean) || claim.range;

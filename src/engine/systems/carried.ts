@@ -1,6 +1,6 @@
 /**
- * A system as one scenario, whose field `system` holds the rest of the record. Links, run files, storage and the
- * editor carry a scenario, and so they carry a system.
+ * Embeds a case study (`SystemRecord`) in its scenario, whose `system` field holds the rest of the record. Links,
+ * run files, storage and the editor handle scenarios, so they can then handle case studies too.
  */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
@@ -21,7 +21,10 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** The file that these two make, still to be validated. A timeline in the scenario ends free play. */
+/**
+ * Rebuilds the unvalidated case study file from a scenario and the rest of the record. Drops `freePlay` (start
+ * without a timeline) if the scenario has a timeline.
+ */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -30,7 +33,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** The item that a problem's path leads into: a try, a reading, a sentence, or a whole field. */
+/** The path of the item that contains a problem: a scripted demo, a metric, a sentence, or a whole field. */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -47,14 +50,17 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/** Leaving out a reading takes its sentences along, and those their tries: a few rounds reach the end. */
+/**
+ * Maximum rounds of dropping invalid items. Dropping a metric invalidates the sentences that use it, and then the
+ * demos that use those, so a few rounds are needed.
+ */
 const ROUNDS = 8;
 
 export interface Carried {
   readonly record: SystemRecord;
-  /** The built-in system whose text it uses, if it has none of its own. */
+  /** Name of the built-in case study whose text is used if the record has none of its own. */
   readonly builtIn?: string;
-  /** The fields that lost an item, because it names something that the scenario does not have. */
+  /** Fields from which an item was dropped because it refers to something that the scenario lacks. */
   readonly reduced: readonly string[];
 }
 
@@ -74,8 +80,8 @@ export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
 }
 
 /**
- * The system that a run's scenario belongs to. The scenario may have been edited since, or come in a link, so
- * only the parts that fit it are returned.
+ * The case study that a run's scenario belongs to. The scenario may have been edited or come from a link, so parts
+ * of the case study that no longer fit it are dropped.
  */
 export function systemOf(scenario: Run['scenario']): Carried | undefined {
   const name = systemFieldOf(scenario);
@@ -104,7 +110,7 @@ const FIELDS = {
   key: ['key', 'payee'],
 };
 
-/** The same scenario, in which the system that it carries calls something by its new name. */
+/** Returns the scenario with an id renamed throughout its embedded case study. */
 export function withRenamedInSystem(
   scenario: Scenario,
   what: keyof typeof FIELDS,

@@ -1,34 +1,36 @@
-/** What a system lets the user choose, and the numbers that it shows beside the dashboard. */
 import type { Micros } from '../model.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
-/** Among `choices`: the scenario as it is, without a strategy. */
+/** The option in a case study's `choices` that selects the unmodified scenario, with no strategy. */
 export const DEFAULT_CHOICE = 'default';
 
-/** A setting with a few named values, which combines with any choice. */
+/** A setting with a few named values, which can be combined with any mode or strategy. */
 export interface Slider {
   readonly id: string;
   /** Its steps are amounts of one thing, the least first, and are shown as a range input. */
   readonly ordered?: true;
-  /** A step without settings is the scenario as it is. The path `strategy` chooses a strategy. */
+  /**
+   * The slider's positions. One without settings leaves the scenario unchanged. A setting with the path `strategy`
+   * selects a strategy.
+   */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
 
 export interface ScoreboardRow {
   readonly reading: string;
-  /** The row is marked as failed while this does not hold. */
+  /** The row is marked as failed while this condition is false. */
   readonly must?: Condition;
-  /** Further readings, listed under this one's cases. */
+  /** Further metrics, shown under the list of operations behind this row's metric. */
   readonly related?: readonly string[];
 }
 
-/** A view's own take the place of the system's. */
+/** Controls that can be set for the whole case study, and overridden for one view (a displayed service and key). */
 interface ViewControls {
-  /** What the choice row offers: strategies, modes and `default`. Absent: the three modes. */
+  /** The options that the user can switch between: strategies, modes and `default`. Absent means the three modes. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
-  /** At most four. */
+  /** At most four rows. */
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
@@ -41,17 +43,23 @@ export interface View extends ViewControls {
 
 export interface Controls extends ViewControls {
   readonly views?: readonly View[];
-  /** Strategies by variants; each cell shows these readings of its run. */
+  /**
+   * A table with strategies as rows and scenario variants as columns. Each cell shows the metrics named in `cell`,
+   * for that combination's run.
+   */
   readonly grid?: {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /** When the cells are measured, and where their runs open. Absent: at the end. */
+    /**
+     * Simulated time at which each cell is measured, and at which its run opens when clicked. Absent means the end
+     * of the run.
+     */
     readonly at?: Micros;
   };
 }
 
-/** A scoreboard row whose reading must stay 0. */
+/** A scoreboard row whose metric must stay 0. */
 export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow => ({
   reading,
   must: [reading, 'is', 0],

@@ -1,4 +1,4 @@
-/** Tries and a run's numbers, in the shape in which they were released. */
+/** The format in which an earlier release exported scripted demos (`Try`) and a run's summary numbers. */
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import type { Reading } from '../reading/types.ts';
@@ -14,43 +14,46 @@ import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 
-/** One thing that a hand could do on the page. */
+/** An action that a user could take on the page. */
 export type Deed =
   | Untimed<Intervention>
-  /** All that is broken. */
+  /** Repairs all faults. */
   | { readonly kind: 'repair' }
-  /** The same hands played again: under another rule, or with the data treated in another way. */
+  /** These replay the same interventions under another mode or strategy. */
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
-  /** Model seconds in a second, until the try is over. */
+  /** Playback speed in simulated seconds per second, until the demo ends. */
   | { readonly kind: 'speed'; readonly factor: number }
-  /** Nothing: the run does something by itself then. */
+  /** No action: the scenario itself does something at this time. */
   | { readonly kind: 'watch' };
 
 interface Step {
   readonly after: Micros;
   readonly deed: Deed;
-  /** What was said until now is over once this has come to something: the next sentence begins. */
+  /** The next caption begins once this step has had its effect. */
   readonly turns?: true;
-  /** In front of a room time stands here until the next press. */
+  /** In presenter view, time stops here until the next key press. */
   readonly holds?: true;
 }
 
-/** Something to try, which the page can also show by itself. */
+/** A demonstration that the user can follow or the page can play by itself. */
 export interface Try {
-  /** Names its sentences. */
+  /** Identifies the demo's captions. */
   readonly id: string;
-  /** In their order, each so long after the first. The network is whole before, and the rule its own. */
+  /** The steps in order, each timed from the first. A demo starts with no faults and in the scenario's own mode. */
   readonly steps: readonly Step[];
-  /** The host whose sign tells what comes of it. */
+  /** The host whose value label on the map shows the demo's result. */
   readonly look: string;
-  /** What signs and phones show meanwhile. */
+  /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly sight: NonNullable<Scenario['shown']>;
-  /** The moment of the run at which it begins: what the run does by itself is not to come in between. */
+  /** Start time in the run, chosen so that the scenario's own events do not interfere. */
   readonly from: Micros;
 }
 
-/** A step that changes settings has no released form, and is left out. */
+/**
+ * Converts a scripted demo to the earlier release's format. Steps that change settings did not exist there and are
+ * left out.
+ */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
   id,
   from,
@@ -68,7 +71,7 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
 
 export type Told = (simulation: Simulation) => Readonly<Record<string, number>>;
 
-/** A reading's value times a factor, or `none` where it has no value. */
+/** Returns a function that gives a metric's value times `factor`, or `none` if the metric has no value. */
 const valueIn =
   (readings: Readonly<Record<string, Reading>>, simulation: Simulation) =>
   (reading: string | Reading, factor = 1, none = 0): number => {
@@ -99,7 +102,7 @@ const payments: Told = (simulation) => {
   };
 };
 
-/** By the name of each released system. */
+/** Functions that compute a run's summary numbers, for each case study of the earlier release. */
 export const TOLD: Readonly<Record<string, Told>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

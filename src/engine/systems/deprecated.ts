@@ -1,4 +1,4 @@
-/** The systems in the shape in which they were released: named runs, and claims with a function. */
+/** The format in which an earlier release exported case studies: named runs, and claims with a `measure` function. */
 import type { Micros } from '../model.ts';
 import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
@@ -21,7 +21,7 @@ export interface Claimed {
   readonly scenario: Scenario;
   readonly runs: Readonly<Record<string, Omit<Run, 'seed' | 'engineRevision'>>>;
   readonly claims: readonly Claim[];
-  /** No claim asks for `measures()`. */
+  /** Set if no claim needs `measures()`. */
   readonly unmeasured?: true;
 }
 
@@ -31,7 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** By system, the runs that were released under another name than `variant-strategy`. */
+/** The earlier release's run names where they differ from `variant-strategy`, keyed by case study and run. */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -62,7 +62,7 @@ export function runName({ scenario }: record.SystemRecord, setup: record.Setup):
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
 }
 
-/** `systems --json` was released with three units. */
+/** The earlier release's `systems --json` had no `rupees` unit, so report it as `count`. */
 export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
   unit === 'rupees' ? 'count' : unit;
 
@@ -98,9 +98,9 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Later systems exist only as records. */
+/** Only the case studies of the earlier release. Later ones are available only as `SystemRecord`s. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in TOLD).map(released);
 
-/** @deprecated A system is a record of readings, variants and claims: see README.md. */
+/** @deprecated A case study is now a `SystemRecord` of metrics, variants and claims: see README.md. */
 export const SYSTEMS: readonly System[] = /* @__PURE__ */ releasedSystems();

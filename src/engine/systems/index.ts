@@ -1,4 +1,3 @@
-/** The built-in systems, each in a folder of its name. */
 import { MERGING } from './merging/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
@@ -8,7 +7,7 @@ import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 import { WHATIF } from './whatif/index.ts';
 
-/** The gallery and the command line show this list. Links name its members by position: append only. */
+/** The case studies shown in the gallery and the CLI. Append only: share links refer to them by position. */
 export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   TRAINS,
   MERGING,

@@ -1,4 +1,4 @@
-/** Whether all that a system names exists, and every run that it can ask for resolves. */
+/** Checks that everything a case study refers to exists, and that every run it can request has a valid scenario. */
 import { KINDS } from '../datatypes/index.ts';
 import { fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -19,12 +19,12 @@ import type { Controls } from './controls.ts';
 import { runOf } from './runs.ts';
 import type { Action, Ending } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
-import { readingsIn } from './text.ts';
+import { readingsInTemplate } from './text.ts';
 
 type Found = Generator<ValidationFailure | null | undefined | false>;
 type Ids = ReturnType<typeof idsIn>;
 
-/** Choices that a problem lists. */
+/** Maximum number of valid ids to list in an error message. */
 const MOST_CHOICES = 40;
 
 const listed = (ids: readonly string[]): string =>
@@ -48,7 +48,7 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/** Those of `idsIn`, with cables and with the stages and calls of flows. */
+/** The ids from `idsIn`, plus those of links and of the stages and calls of multi-step payments. */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -66,7 +66,7 @@ function allIds(scenarios: readonly Scenario[]): Ids {
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolved = new Map<string, Parsed<Scenario>>();
-  /** The scenario without a variant or a strategy, and with each sound variant and strategy. */
+  /** The resolved base scenario, followed by one for each valid strategy and variant. */
   readonly scenarios: Scenario[] = [];
   private readonly unsound = new Set<string | undefined>();
 
@@ -97,7 +97,7 @@ class Checker {
     yield* this.claims();
     for (const [language, sentences] of Object.entries(text)) {
       for (const [key, template] of Object.entries(sentences)) {
-        for (const name of readingsIn(template))
+        for (const name of readingsInTemplate(template))
           yield this.reading(name, `text.${language}.${key}`);
       }
     }
@@ -123,7 +123,7 @@ class Checker {
     return Object.keys(this.system.scenario.strategies ?? {});
   }
 
-  /** A variant that is wrong by itself is reported once, not with everything that names it. */
+  /** An invalid variant is reported once, not again for everything that refers to it. */
   private setup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
     const problem =
@@ -211,7 +211,10 @@ class Checker {
     }
   }
 
-  /** `state` is the run so far, which a change of mode or of settings replaces. */
+  /**
+   * Checks one action of a scripted demo. `state` holds the run so far, and is updated by a change of mode or
+   * settings.
+   */
   private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
@@ -230,7 +233,10 @@ class Checker {
     return found && at(found.problem.path.replace('interventions.0', path), found);
   }
 
-  /** A reading under another strategy or mode would simulate a whole run for each look. */
+  /**
+   * Rejects polling a metric that is measured under another strategy or mode, because every poll would simulate a
+   * whole run.
+   */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
     if (problem) return problem;
@@ -274,7 +280,8 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // A cell's run has to open on the page, which has no fault that waits for a state.
+    // Clicking a grid cell opens its run on the page, which does not support `crashLeader`, so such variants
+    // cannot be columns.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
@@ -321,7 +328,10 @@ class Checker {
   }
 }
 
-/** Of a system whose shape is sound: those of its scenario, else all others. One for each field. */
+/**
+ * Returns the problems of the case study's scenario if it has any, else all other problems, one per field. The
+ * record must already fit the schema.
+ */
 export function referenceProblems(system: SystemRecord): readonly Problem[] {
   const checker = new Checker(system);
   const own = scenarioProblems(system.scenario);

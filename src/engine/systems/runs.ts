@@ -1,4 +1,3 @@
-/** From a system's record to its runs, and to what its claims measure in them. */
 import { evaluate, simulationFor } from '../reading/evaluate.ts';
 import { matches } from '../reading/select.ts';
 import { assign } from '../scenario/assign.ts';
@@ -15,7 +14,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
   }
   if (only) {
-    // A crowd is filtered client by client.
+    // Generate the background clients first, so that they can be filtered individually.
     const { crowd: _, ...listed } = expandCrowd(scenario);
     scenario = listed;
   }
@@ -47,7 +46,10 @@ export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => 
 
 const POLLS_MAX = 10_000;
 
-/** Runs on until the reading has that value; false: the run ended first, or the polls ran out. */
+/**
+ * Advances the run until the polled metric has the awaited value. Returns false if the run ends or `POLLS_MAX` is
+ * reached first.
+ */
 function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
   const end = Math.min(run.scenario.duration, run.now + POLLS_MAX * poll.every);
   while (evaluate(readings[poll.reading]!, run).value !== poll.equals) {
@@ -57,7 +59,10 @@ function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean
   return true;
 }
 
-/** False: the state was never reached, or the service had no leader then. */
+/**
+ * Crashes the service's leader once the condition `when` is met. Returns false if it never was, or the service had
+ * no leader at that time.
+ */
 function crashLeader(
   system: SystemRecord,
   run: Simulation,
@@ -75,7 +80,10 @@ function crashLeader(
   return true;
 }
 
-/** Up to this time the claim's run is the plain run of its setup. */
+/**
+ * The time up to which the claim can share a simulation with other claims: before any leader crash, polling or
+ * measurement of its own.
+ */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
   const fault = variantOf(system, claim).crashLeader;
@@ -83,8 +91,8 @@ export function startOf(system: SystemRecord, claim: Claim): number {
 }
 
 /**
- * What a claim measures in its run, which has reached `startOf` and is left as it is. NaN, which lies in no
- * range: the reading has no value, or what the claim waits for did not happen.
+ * Measures a claim in the simulation `begun`, which must have reached `startOf` and is not modified. Returns NaN,
+ * which lies in no range, if the metric has no value or the awaited condition never occurred.
  */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
@@ -102,11 +110,11 @@ export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): 
 const isSameSetup = (a: Setup, b: Setup): boolean =>
   a.variant === b.variant && a.strategy === b.strategy;
 
-/** Each of them once, in their order. */
+/** Removes duplicate (variant, strategy) pairs, preserving order. */
 export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 
-/** Simulates one setup with one seed, as far as its claims ask. Returns their values by id. */
+/** Simulates one variant and strategy with one seed, as far as its claims need. Returns their values by claim id. */
 export function measureClaims(
   system: SystemRecord,
   setup: Setup,

@@ -1,4 +1,7 @@
-/** A system as a file: its shape and its limits. references.ts checks that what it names exists. Never throws. */
+/**
+ * The shape and limits of a case study ("system") file. references.ts checks its references. Validation never
+ * throws.
+ */
 import * as v from 'valibot';
 import {
   fieldsOf,
@@ -41,7 +44,7 @@ const MOST = {
   scoreboard: 4,
   related: 16,
   texts: 512,
-  /** Characters of one text. */
+  /** Maximum characters per text. */
   text: 600,
 };
 
@@ -95,7 +98,7 @@ const condition: Of<Condition> = v.lazy((data) =>
 );
 
 const textKey = v.pipe(v.string(), v.minLength(1), v.maxLength(120));
-/** No control characters, which a terminal would obey, and none that turn the text around it backwards. */
+/** Rejects control characters, which a terminal would interpret, and bidirectional overrides. */
 // oxlint-disable-next-line no-control-regex
 const LINE = /^[^\u0000-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]*$/;
 const sentences = optional(
@@ -135,7 +138,7 @@ const action = v.variant('kind', [
   ...Object.values(pageActions),
 ] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<Action>;
 
-/** The page plays no run further. */
+/** The page plays no run beyond `LIMITS.played`. */
 const played = micros(0, LIMITS.played);
 const step = fieldsOf<TryStep>({
   after: played,
@@ -181,7 +184,7 @@ const grid = fieldsOf<Required<Controls>['grid']>({
 
 export const ownScenario = v.omit(scenarioSchema, ['system']);
 
-/** In the order in which a file is printed: what an author changes first stands first. */
+/** Field order is print order: the fields that authors edit most come first. */
 export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
   scenario: ownScenario,
@@ -209,14 +212,14 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   ),
 });
 
-/** Whether it is meant as a system, and not as a scenario or a saved run. */
+/** True if the data looks like a case study file rather than a scenario or a saved run. Does not validate. */
 export function isSystem(data: unknown): boolean {
   if (!isFields(data)) return false;
   const has = (field: string): boolean => matcher(Object.keys(data))(field) !== undefined;
   return has('scenario') && (has('readings') || (has('version') && !has('seed')));
 }
 
-/** As somebody typed it, in the spelling of a clean file. */
+/** Normalizes the spelling of a hand-typed case study file. */
 export function respelledSystem(data: unknown): unknown {
   const shaped = respelled(systemSchema, data);
   if (!isFields(shaped) || !('scenario' in shaped)) return shaped;
@@ -224,8 +227,8 @@ export function respelledSystem(data: unknown): unknown {
 }
 
 /**
- * All that is wrong with its shape; else with its scenario; else with what its other parts name. `hasText` is false
- * for a built-in record, whose text is loaded apart.
+ * Returns all shape problems, else the scenario's problems, else all reference problems. `hasText` is false for a
+ * built-in record, whose text is loaded separately.
  */
 export function judgeSystem(
   data: unknown,
@@ -243,6 +246,6 @@ export function judgeSystem(
   return { system: problems.length === 0 ? system : null, problems };
 }
 
-/** As a file has it: with its version, in the schema's order, and with times in units. */
+/** Converts a case study to its file form: with a version, fields in schema order, and times with units. */
 export const writtenSystem = (system: SystemRecord): unknown =>
   withUnits(systemSchema, { version: 1, ...system });

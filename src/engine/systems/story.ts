@@ -1,10 +1,9 @@
-/** What a system offers to try, and how it sums up a run. */
 import { allMet, readingsIn as readingsOfConditions } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Micros } from '../model.ts';
 import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
-import { readingsIn } from './text.ts';
+import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
 
 export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
@@ -13,17 +12,17 @@ export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** These three replay the run with the same interventions. */
+  /** These three actions change the mode, strategy or settings, and replay the run with the same interventions. */
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
-  /** Simulated seconds per second, until the try ends. */
+  /** Playback speed in simulated seconds per second, until the demo ends. */
   | { readonly kind: 'speed'; readonly factor: number };
 
 export interface TryStep {
-  /** From the start of the try. */
+  /** Delay from the start of the scripted demo. */
   readonly after: Micros;
-  /** Absent: the run does something by itself at this time. */
+  /** Absent if the scenario itself does something at this time. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
@@ -31,37 +30,40 @@ export interface TryStep {
   readonly pause?: true;
 }
 
-/** The key of a sentence, for runs whose readings meet all the conditions. */
+/** A closing sentence (`say` is its text key) for runs whose metrics meet all the conditions. */
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** The next ending that holds is said after it. */
+  /** If set, the next matching ending is shown after this one. */
   readonly continues?: true;
 }
 
-/** A demonstration that the page plays by itself, from an untouched run. */
+/** A scripted demo that the page plays by itself, starting from a run with no user interventions. */
 export interface Try {
   readonly id: string;
-  /** The time of the run at which it starts. */
+  /** Start time in the run. */
   readonly from: Micros;
-  /** The service and key that the map and the phones show meanwhile. */
+  /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly view?: NonNullable<Scenario['shown']>;
   /** The host that the map points at. */
   readonly host?: string;
   readonly steps: readonly TryStep[];
-  /** If none of them holds, the system's own are used. */
+  /** The demo's closing sentences. If none of them matches the run, the case study's own are used. */
   readonly endings?: readonly Ending[];
 }
 
-export interface Story {
-  /** The story's own time, which starts at midnight: how much of the run one of its hours is. */
+export interface SystemStory {
+  /**
+   * A fictional time of day shown during the run, starting at midnight. `hour` is the simulated time per displayed
+   * hour.
+   */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Try[];
-  /** The first that holds sums up the run. */
+  /** Closing sentences. The first whose conditions match is shown as the run's summary. */
   readonly endings?: readonly Ending[];
 }
 
-/** For writing a step in one line, with its time in milliseconds. */
+/** `after` is in milliseconds. */
 export const step = (after: number, action?: Action | null, say?: string): TryStep => ({
   after: ms(after),
   ...(action && { action }),
@@ -70,9 +72,12 @@ export const step = (after: number, action?: Action | null, say?: string): TrySt
 
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
-/** The keys of the sentences that sum up a run with these values, after this try if there was one. */
+/**
+ * Text keys of the sentences that summarize a run with these metric values. `tried` is the scripted demo just
+ * played, if any.
+ */
 export function endingOf(
-  story: Story,
+  story: SystemStory,
   tried: Try | undefined,
   values: Readonly<Record<string, number | null>>,
 ): string[] {
@@ -83,13 +88,12 @@ export function endingOf(
   return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ say }) => say) ?? [];
 }
 
-/** The readings that `endingOf` and its sentences may need. */
 export const readingsForEndings = (
-  story: Story,
+  story: SystemStory,
   tried: Try | undefined,
   text: SystemText,
 ): string[] =>
   [...(tried?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
     ...readingsOfConditions(ending.if ?? []),
-    ...readingsIn(text[ending.say] ?? ''),
+    ...readingsInTemplate(text[ending.say] ?? ''),
   ]);

@@ -1,25 +1,25 @@
 /**
- * A system: a stage with people and data of its own, and what it must show. What it claims is measured from
- * runs, and a claim that no run bears out is seen (`npm run systems`).
+ * A "system" is a case study: a scenario plus claims about it. `npm run systems` measures each claim in simulated
+ * runs and reports those that fail.
  */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
 import type { Intervention, Scenario, Setting } from '../scenario/types.ts';
 import type { Controls } from './controls.ts';
-import type { Story } from './story.ts';
+import type { SystemStory } from './story.ts';
 import type { Language, SystemText } from './text.ts';
 
-/** Both ends belong to it. */
+/** Both ends are inclusive. */
 export type Range = readonly [least: number, most: number];
 
-/** The first moment at which a named reading has this value; it is looked at once in `every`. */
+/** The first time at which the metric named `reading` equals this value, checked at intervals of `every`. */
 export interface Poll {
   readonly reading: string;
   readonly equals: number;
   readonly every: Micros;
 }
 
-/** How a run differs from the system's scenario. */
+/** How a run differs from the case study's base scenario. */
 export interface Variant {
   /** Keeps only these services, and of their clients only those at these sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
@@ -28,9 +28,9 @@ export interface Variant {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
   }[];
-  /** In place of the scenario's. */
+  /** Replaces the scenario's timeline. */
   readonly timeline?: readonly Intervention[];
-  /** A fault that waits for a state: from `from` on, `when` it is reached, the service's leader crashes. */
+  /** Crashes the service's leader once the condition `when` is met, polling from time `from`. */
   readonly crashLeader?: {
     readonly service: string;
     readonly from: Micros;
@@ -39,25 +39,25 @@ export interface Variant {
   };
 }
 
-/** One run of a system, but for its seed. Absent: the scenario as it is. */
+/** Identifies one run of a case study, apart from its seed. Absent fields leave the scenario unchanged. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
 }
 
 export interface Claim extends Setup {
-  /** Names its sentence. */
+  /** The key of the claim's description in the case study's text. */
   readonly id: string;
   readonly reading: string;
-  /** When it is measured; absent = at the end. */
+  /** When the claim is measured. Absent means the end of the run. */
   readonly at?: Micros | Poll;
-  /** One value holds in every run; a range holds if the mean lies in it, and so do 97 of 100 runs. */
+  /** The claimed values. An exact value must hold in every run; a range must contain the mean and 97% of the runs. */
   readonly range: Range;
-  /** Of what seldom happens: where the mean lies, too, once there are 100 runs. */
+  /** For rare events: the range that the mean must lie in once there are at least 100 runs. */
   readonly mean?: Range;
 }
 
-/** For writing the claims about one setup, each in a line. A number is a range of one value. */
+/** Returns a builder of claims about one variant and strategy. A number as `range` means exactly that value. */
 export const claimsOn =
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names it
   <R extends Readings>(setup: Setup) =>
@@ -74,20 +74,22 @@ export const claimsOn =
       ...more,
     });
 
-/** Plain JSON, so that it can be printed, edited and opened again. README.md describes each field. */
-export interface SystemRecord extends Story, Controls {
+/** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
+export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
-  /** The scenario's timeline is only for claims and the preview: the page and `simulate` start without it. */
+  /**
+   * If set, the page and `simulate` start without the scenario's timeline, which is then used only for claims and
+   * the gallery preview.
+   */
   readonly freePlay?: true;
-  /** The run that the gallery's card plays. Absent: the scenario as it is. */
+  /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */
   readonly preview?: Setup;
-  /** A built-in system's text is loaded apart from its record, by `loadText`. */
+  /** Absent for a built-in case study, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 
-/** The scenario as the page and `simulate` start it. */
 export const startingScenario = ({ scenario, freePlay }: SystemRecord): Scenario =>
   freePlay ? { ...scenario, timeline: [] } : scenario;

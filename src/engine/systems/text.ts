@@ -1,25 +1,24 @@
-/** A system's sentences: templates by key, in which `{name}` stands for the value of a reading. */
+/** A case study's sentences: templates by key, in which `{name}` stands for the value of the metric with that name. */
 export type Language = 'en' | 'hi-Latn' | 'hi';
 
 export type SystemText = Readonly<Record<string, string>>;
 
-/** `{reading}`, or `{reading|one|other}` for the value followed by a noun in the right number. */
+/** Matches `{metric}`, or `{metric|one|other}` for the metric's value followed by a singular or plural noun. */
 export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g;
 
-/** The names of the readings that a template shows. */
-export const readingsIn = (template: string): string[] =>
+export const readingsInTemplate = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
 
-/** Loads `NAME/text/LANGUAGE.ts`. Rejects if there is no such built-in system. */
+/** Loads `NAME/text/LANGUAGE.ts`. Rejects if there is no such built-in case study. */
 export async function loadText(name: string, language: Language): Promise<SystemText> {
   const file = language.toLowerCase();
   return ((await import(`./${name}/text/${file}.ts`)) as { text: SystemText }).text;
 }
 
-/** The order in which languages stand in for a missing one. */
+/** Fallback order for a missing translation. */
 const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
 
-/** A file's text for a reader. A sentence that it lacks in their language comes from another. */
+/** A case study file's text in `language`. Missing sentences fall back to other languages. */
 export function textIn(
   texts: Partial<Record<Language, SystemText>> | undefined,
   language: Language,

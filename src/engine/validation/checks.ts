@@ -1,4 +1,3 @@
-/** Shared helpers for validating references and constraints between fields. */
 import { refused } from './problem.ts';
 import type { FieldConflictKind } from './problem.ts';
 
@@ -8,7 +7,6 @@ export function unknown(what: string, id: string, path: string): ValidationFailu
   return refused('unknown-reference', path, { what, id });
 }
 
-/** Returns a problem for the first unknown or duplicate id, or null. */
 export function checkIds(
   ids: readonly string[],
   known: ReadonlySet<string>,
@@ -32,7 +30,6 @@ export function fieldConflict(
   return refused('contradicts', path, { how, with: other });
 }
 
-/** Returns a problem if `min` exceeds `max`, or null. */
 export function ordered(
   min: number | undefined,
   max: number | undefined,

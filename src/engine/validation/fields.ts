@@ -1,4 +1,3 @@
-/** Valibot schemas for scenario fields. Custom messages are codes for the expected value, which i18n/ translates. */
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 import { TIME_TEXT, microsOf } from './time-text.ts';
@@ -26,7 +25,7 @@ export const timerOrOff = v.pipe(
   v.check((x) => x === 0 || x >= LIMITS.timerMin, `>=${LIMITS.timerMin} µs`),
 );
 
-/** The value of a `set` intervention: a fraction or a time. */
+/** The value of a `set` intervention: a loss probability or a delay. */
 export const shareOrTime = v.union(
   [v.pipe(v.number(), v.finite('number')), v.pipe(timeText, v.number())],
   'time',
@@ -39,9 +38,9 @@ export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
 /** An ASCII identifier, as used for services, strategies and names defined by data types. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
- * Names of sites, hosts, links and clients, in any script. Excludes separators: the dot in paths and the plus
- * between partition sides. Uses code point ranges because JSON Schema has no letter classes; U+200C and U+200D are
- * joiners that Hindi needs.
+ * Names of sites, hosts, links and clients, in any script. Excludes the dot, which separates path segments, and
+ * the plus, which joins site names. Uses code point ranges because JSON Schema has no letter classes; U+200C and
+ * U+200D are joiners that Hindi needs.
  */
 const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
 export const id = v.pipe(v.string(), v.regex(NAME, 'id'));
@@ -53,7 +52,7 @@ export const listSchema = <T extends v.GenericSchema<unknown, unknown>>(
   min = 0,
 ) => v.pipe(v.array(item), v.minLength(min, 'some'), v.maxLength(max));
 
-/** An object with the fields of `T`. A field that only the type or only the schema has does not compile. */
+/** Builds an object schema with exactly the fields of `T`. A missing or extra field is a compile error. */
 export const fieldsOf = <T>(entries: Entries<T>) =>
   v.strictObject(entries as v.ObjectEntries) as v.GenericSchema as v.GenericSchema<unknown, T>;
 export type Entries<T> = { readonly [Field in keyof T]-?: v.GenericSchema<unknown, T[Field]> };

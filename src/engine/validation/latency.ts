@@ -1,4 +1,3 @@
-/** Schema and validation for the latency distributions in a scenario file. */
 import * as v from 'valibot';
 import type { Micros } from '../model.ts';
 import { ordered } from './checks.ts';

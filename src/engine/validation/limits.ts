@@ -35,17 +35,17 @@ export const LIMITS = {
   capacity: 1_000_000_000_000,
   /** Maximum clock drift, in microseconds per second. */
   drift: 500_000,
-  /** Maximum factor by which a rush multiplies the request rate. */
+  /** Maximum factor by which a traffic spike multiplies the request rate. */
   rush: 1000,
   /** Maximum status checks for a pending payment, and the minimum microseconds between them. */
   checks: 1000,
   checkPauseMin: 100_000,
-  /** Maximum stages per flow, and maximum backoff pauses per stage. */
+  /** Maximum stages per multi-step payment, and maximum backoff pauses per stage. */
   stages: 32,
   backoff: 16,
   /** Highest rate limit for a service, in changes per second. */
   rate: 100_000,
-  /** Maximum key weight in a workload, and maximum Zipf exponent for a crowd's wallets. */
+  /** Maximum key weight in a workload, and maximum Zipf exponent for the background clients' wallets. */
   weight: 1_000_000,
   skew: 4,
   money: 1_000_000_000_000,

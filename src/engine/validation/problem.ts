@@ -4,7 +4,6 @@
  */
 
 export type ProblemKind =
-  /** The text is not JSON. */
   | 'not-json'
   /** Exceeds `limit` in the unit `of`: characters, items, nesting levels or operations. */
   | 'too-large'
@@ -16,7 +15,6 @@ export type ProblemKind =
   | 'out-of-range'
   /** A field that this version does not know, often a typo. */
   | 'unknown-field'
-  /** A required field is absent. */
   | 'missing'
   /** `id` occurs twice in one list. */
   | 'duplicate'
@@ -24,16 +22,18 @@ export type ProblemKind =
   | 'unknown-reference'
   /** No route connects host `id` to the other hosts of its service. */
   | 'unreachable'
-  /** A flow loops back to the stage `id`. */
+  /** A multi-step payment's state machine loops back to the stage `id`. */
   | 'endless'
-  /** A flow calls `act` on `key` of `service`, which does not exist or does not accept that action. */
+  /**
+   * A multi-step payment calls the action `act` on `key` of `service`, but that key does not exist or does not
+   * accept the action.
+   */
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
   /** Two fields conflict. `with` names the other field, and `how` is a `FieldConflictKind`. */
   | 'contradicts';
 
-/** How two fields conflict. */
 export type FieldConflictKind =
   /** A lower bound is above its upper bound, or a value is below the one before it. */
   | 'above'

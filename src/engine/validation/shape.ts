@@ -1,14 +1,10 @@
-/** Validates data against a valibot schema, reporting the first problem or all of them. Never throws. */
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 import { passed, refused } from './problem.ts';
 import type { Parsed, Problem } from './problem.ts';
 
-/** Maximum length of a reported path. */
 const PATH_LENGTH = 200;
-/** Maximum length of a reported invalid value. */
 const RECEIVED_LENGTH = 40;
-/** Maximum number of problems reported. */
 const MOST_PROBLEMS = 100;
 
 /** Default issue message: valibot's own `expected`. A field's custom message takes precedence. */
@@ -33,7 +29,6 @@ export interface ShapeReport {
   readonly isBuilt: boolean;
 }
 
-/** Validates `data` and collects all problems. */
 export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unknown): ShapeReport {
   const deep = firstTooDeep(data);
   if (deep !== null) return { value: data, problems: [tooDeep(deep).problem], isBuilt: false };
@@ -82,6 +77,5 @@ function fromIssue(issue: v.BaseIssue<unknown>): ReturnType<typeof refused> {
   return refused(issue.kind === 'schema' ? 'wrong-type' : 'out-of-range', path, parameters);
 }
 
-/** Truncates an untrusted value for an error message. */
 const truncated = (received: string): string =>
   received.length > RECEIVED_LENGTH ? `${received.slice(0, RECEIVED_LENGTH)}…"` : received;

@@ -5,7 +5,10 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/** The valibot schema members that hold nested schemas or literals. A pipe has those of its first item. */
+/**
+ * The members of valibot schemas that hold nested schemas or literals. A `v.pipe` has the members of its first
+ * schema.
+ */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -133,7 +136,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
   const written = data[matcher(Object.keys(data))(key) ?? key];
   const withKind = (kind: unknown) =>
     options.find(
-      (option) => option.type === 'strict_object' && wordsOf(option.entries[key]!).includes(kind),
+      (option) =>
+        option.type === 'strict_object' && allowedLiterals(option.entries[key]!).includes(kind),
     );
   const option = withKind(written) ?? (typeof written === 'string' && withKind(folded(written)));
   return option ? respelled(option, data) : data;
@@ -142,7 +146,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // If no option fits, still unquote numbers, so that the error message gives the allowed range.
+  // Prefer a normalized value that fits an option. Failing that, still return a normalized one (such as an
+  // unquoted number), so that the error message gives the allowed range.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??
@@ -150,20 +155,19 @@ function inUnion(options: readonly Schema[], data: unknown): unknown {
   );
 }
 
-export function wordsOf(schema: Schema): readonly unknown[] {
+export function allowedLiterals(schema: Schema): readonly unknown[] {
   if (schema.type === 'picklist') return schema.options;
   return schema.type === 'literal' ? [schema.literal] : [true, false];
 }
 
 function ofText(schema: Schema, text: string): unknown {
   if (schema.type === 'number') return NUMBER.test(folded(text)) ? Number(folded(text)) : text;
-  if (schema.type !== 'string') return matcher(wordsOf(schema))(text) ?? text;
+  if (schema.type !== 'string') return matcher(allowedLiterals(schema))(text) ?? text;
   if (v.safeParse(schema, text).success) return text;
   const spellings = [spaced(text), spaced(text.normalize('NFKC')), folded(text)];
   return spellings.find((spelling) => v.is(schema, spelling)) ?? text;
 }
 
-/** The fields of an object schema, or of all options of a variant. */
 function entriesOf(schema: Schema): (readonly [string, Schema])[] {
   if (schema.type === 'strict_object') return Object.entries(schema.entries);
   return schema.type === 'variant' ? schema.options.flatMap(entriesOf) : [];

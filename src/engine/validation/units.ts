@@ -1,6 +1,6 @@
-/** Data for people to read: times with their units, and fields in the order of the schema. */
+/** Formats scenario data for people: times get units, and fields follow the schema's order. */
 import type * as v from 'valibot';
-import { isFields, wordsOf } from './spelling.ts';
+import { isFields, allowedLiterals } from './spelling.ts';
 import type { Schema } from './spelling.ts';
 
 function timeText(micros: number): string | number {
@@ -8,7 +8,10 @@ function timeText(micros: number): string | number {
   return micros % 1_000_000 === 0 ? `${micros / 1_000_000} s` : `${micros / 1000} ms`;
 }
 
-/** `data` fits the schema, which reads the result as the same data. */
+/**
+ * Rewrites the times in `data` with units. `data` must fit the schema, and parsing the result gives the same data
+ * back.
+ */
 export function withUnits(given: v.GenericSchema, data: unknown): unknown {
   const schema = given as Schema;
   switch (schema.type) {
@@ -38,7 +41,8 @@ export function withUnits(given: v.GenericSchema, data: unknown): unknown {
     case 'variant': {
       const kind = isFields(data) && data[schema.key];
       const option = schema.options.find(
-        (one) => one.type === 'strict_object' && wordsOf(one.entries[schema.key]!).includes(kind),
+        (one) =>
+          one.type === 'strict_object' && allowedLiterals(one.entries[schema.key]!).includes(kind),
       );
       return option ? withUnits(option, data) : data;
     }

@@ -27,9 +27,8 @@ export interface CheckSchedule {
   readonly most: number;
 }
 
-/** How a service's clients poll for pending writes and interpret the replies. */
 export interface PollingPolicy {
-  /** The polling schedule. Undefined means clients check only on the user's request. */
+  /** Undefined means that clients poll only when the user asks. */
   readonly checks: CheckSchedule | undefined;
   /** True if the key records each write, so that a write's outcome can be queried. */
   readonly keeps: (key: Key) => boolean;
@@ -53,10 +52,16 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Polls use ids above those of service-to-service calls and their results. */
+/**
+ * Offset added to a client index to make operation ids for polls. It lies above the ranges used for
+ * service-to-service calls and their results.
+ */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
-/** Only this many of a client's newest pending writes are polled; replies also cover older ones. */
+/**
+ * Only this many of a client's newest pending writes are polled. A poll's reply also shows the outcome of the
+ * older ones.
+ */
 const AT_ONCE = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
@@ -71,9 +76,9 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 }
 
 export class CheckingClients extends SimulatedClients {
-  /** Indexed by client. */
+  /** Each client's polling policy, indexed by client. */
   private readonly conducts: readonly PollingPolicy[];
-  /** Indexed by client, oldest first. The inner lists are immutable. */
+  /** Each client's polling states, oldest first. The inner lists are immutable. */
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** By client, when its latest status checks were sent. */
@@ -101,12 +106,12 @@ export class CheckingClients extends SimulatedClients {
     return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
   }
 
-  /** A client for each status check of the last second. */
+  /** Lists a client once for each status check that it sent in the last second. */
   checking(now: Micros): ClientId[] {
     return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
-  /** Negative tokens are poll timers. */
+  /** Handles a client's timer. A negative `token` marks a poll timer; the others go to the base class. */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
     if (token < 0) return this.check(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
@@ -160,7 +165,6 @@ export class CheckingClients extends SimulatedClients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  /** Updates all pending writes on the key of operation `about` from this reply. */
   private learn(now: Micros, about: OperationId, reply: Reply, out: ClientOut): void {
     const content = contentIn(reply);
     if (!content) return;

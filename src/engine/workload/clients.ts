@@ -1,6 +1,6 @@
 /**
- * Simulated clients: phones driven by interventions, and open-loop workloads. They send requests, wait until a
- * deadline, retry definite failures and record the history at the client edge. An operation has one id and one
+ * Simulated clients, driven either by interventions or by open-loop workloads. They send requests, wait until a
+ * deadline, retry definite failures and record the history as clients see it. An operation has one id and one
  * interval, including its retries.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
@@ -27,7 +27,7 @@ export interface ClientConfig {
   /** Index of the client's home site. */
   readonly place: number;
   readonly service: string;
-  /** The replica that coordinates for this client: its slot, and its index in the service. */
+  /** The replica that coordinates for this client: its run-wide index (`slot`), and its index within the service. */
   readonly slot: Slot;
   readonly replica: ReplicaId;
   readonly deadline: Micros;
@@ -38,7 +38,10 @@ export interface ClientConfig {
   readonly workload?: OpenLoop;
   /** Keys for which a write is sent as an `add`, so that it merges. */
   readonly mergedWrites?: ReadonlySet<Key>;
-  /** Reads back each acknowledged write of `client`, `after` its reply. */
+  /**
+   * If set, this client reads back each acknowledged write of `client`, `after` microseconds after that write's
+   * reply.
+   */
   readonly follows?: { readonly client: ClientId; readonly after: Micros };
 }
 
@@ -56,7 +59,6 @@ function operationOf(manual: ManualRequest): Operation {
     : { f: 'update', key, change };
 }
 
-/** Range of the random backoff before a rejected operation is retried. */
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
 
@@ -106,7 +108,6 @@ export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
   private readonly states: ClientState[];
-  /** Clients that read back other clients' writes. Usually empty. */
   private readonly followers: readonly ClientId[];
 
   /** `original` is passed only by `clone`. */
@@ -138,7 +139,6 @@ export class SimulatedClients implements ClientPort {
     return new SimulatedClients(this.configs, this.history.clone(), this);
   }
 
-  /** The operation a client is waiting for, if any. */
   openOperation(client: ClientId): OperationId | null {
     return this.state(client).open?.id ?? null;
   }
@@ -191,7 +191,6 @@ export class SimulatedClients implements ClientPort {
     return true;
   }
 
-  /** Schedules a read-back of this write by each client that follows the writer. */
   private notifyFollowers(
     now: Micros,
     client: ClientId,
@@ -212,8 +211,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Invokes a manual request, or drops it if the client is still waiting. A dropped request still uses an ordinal,
-   * so that later operations get the same random draws in every mode.
+   * Invokes a user's or script's request, or drops it if the client is still waiting for a reply. A dropped
+   * request still uses up an operation number, so that later operations get the same random draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     const state = this.state(client);
@@ -235,7 +234,6 @@ export class SimulatedClients implements ClientPort {
     return ordinalOf(id) < ordinal && open?.id !== id;
   }
 
-  /** Moves the client. Its session and the next attempt of its pending operation move too. */
   move(client: ClientId, { slot, replica, place }: Parameters<ClientPort['move']>[1]): void {
     Object.assign(this.state(client), { slot, replica, place });
   }
@@ -252,7 +250,6 @@ export class SimulatedClients implements ClientPort {
     });
   }
 
-  /** Slot of the client's current coordinator. */
   slotOf(client: ClientId): Slot {
     return this.state(client).slot;
   }

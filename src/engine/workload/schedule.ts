@@ -32,7 +32,6 @@ export interface OpenLoop {
   readonly rush?: { readonly start: Micros; readonly end: Micros; readonly times: number };
 }
 
-/** A stateless random number in [0, 1), determined by its arguments. */
 export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
 
 /** Time of the first operation: random within `gapMax` of the start, to stagger clients. */
@@ -62,7 +61,10 @@ export function nextArrival(
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/** End time of a gap that starts at `at`. The part inside the rush passes `times` times as fast. */
+/**
+ * End time of a gap between requests that starts at `at`. The part of the gap inside the traffic spike passes
+ * `times` times as fast.
+ */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,
@@ -93,14 +95,12 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
   return low;
 }
 
-/** Cache of prefix sums, per weight list. */
 const summed = new WeakMap<readonly number[], readonly number[]>();
 
 /** Interned operations, per key list. Saves memory: the history keeps every operation, and most repeat. */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
 const MOST_SHARED = 10_000;
 
-/** A read (if `amount` is null) or a payment on the key at `position`. */
 function plainOperation(keys: readonly Key[], position: number, amount: number | null): Operation {
   let known = plain.get(keys);
   if (!known) plain.set(keys, (known = new Map()));

@@ -1,7 +1,3 @@
-/**
- * Messages about injected bugs, shared by the panel, the banner and the command line. Each bug has a name and one
- * sentence on the coding error and what it breaks.
- */
 import { count, rupees } from '../format.ts';
 
 export const en = {
@@ -13,13 +9,11 @@ export const en = {
   soundMeans: 'The protocol as its authors wrote it.',
   /** Shown for bugs of a protocol that is not in use: choosing one changes the mode. */
   otherRule: (p: { rule: string }) => `Choosing one also switches the mode to ${p.rule}.`,
-  /** Text of the injected-bug banner. */
   frame: 'Active bugs',
   on: (p: { bugs: readonly string[] }) =>
     `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,
   putRight: 'Remove bug',
   isRight: 'The protocol is correct again.',
-  /** Messages for the bug search, which tries random runs until one exposes the bug. */
   hunt: {
     show: 'Show it to me',
     means:
@@ -83,7 +77,6 @@ export const en = {
     'answers-again': 'once all faults are repaired, every client is answered in time',
   },
   list: {
-    // Raft bugs.
     'commit-old-term-by-counting': {
       name: 'Old-term entry committed',
       text: 'A new leader commits an entry of an earlier term by counting its replicas (Figure 8 of the Raft paper); a later leader can still overwrite it, and a confirmed payment is lost.',
@@ -136,7 +129,6 @@ export const en = {
       name: 'No joint consensus',
       text: 'The cluster goes from three voters to five in one step; for a moment the old and the new configuration each have a majority of their own, and a confirmed payment is lost.',
     },
-    // Interbank payment bugs.
     'gives-back-on-silence': {
       name: 'Refund on timeout',
       text: 'The other bank times out, so the payer is refunded at once; but only the answer was lost, and now payer and payee both have the money.',
@@ -153,7 +145,6 @@ export const en = {
       name: 'No recovery after failover',
       text: 'A new leader does not resume the payments that the last one left in flight; they stay Pending for ever.',
     },
-    // Dynamo bugs.
     'hints-count-towards-quorum': {
       name: 'Hint counted in the quorum',
       text: 'A hint, a write kept for an unreachable replica, is counted towards W as if that replica had it; a read from that replica is then stale.',

@@ -82,7 +82,6 @@ export const hiLatn: BugMessages = {
     'answers-again': 'saare faults theek hone ke baad har client ko time par jawab milta hai',
   },
   list: {
-    // Raft bugs.
     'commit-old-term-by-counting': {
       name: 'Purane term ki entry commit',
       text: 'Naya leader purane term ki entry ko sirf replicas gin kar commit kar deta hai (Raft paper ka Figure 8); agla leader usko phir bhi mita sakta hai, aur confirm hua payment kho jaata hai.',
@@ -135,7 +134,6 @@ export const hiLatn: BugMessages = {
       name: 'Joint consensus nahi',
       text: 'Cluster ek hi step mein teen se paanch voters ka ho jaata hai; kuch der purane aur naye configuration ki apni-apni majority hoti hai, aur confirm hua payment kho jaata hai.',
     },
-    // Interbank payment bugs.
     'gives-back-on-silence': {
       name: 'Timeout par refund',
       text: 'Doosre bank ka timeout hote hi refund ho jaata hai; par sirf uska jawab khoya tha, aur ab paisa dene wale aur paane wale dono ke paas hai.',
@@ -152,7 +150,6 @@ export const hiLatn: BugMessages = {
       name: 'Failover ke baad recovery nahi',
       text: 'Naya leader purane leader ke adhoore payments ko aage nahi badhata; woh hamesha Pending rehte hain.',
     },
-    // Dynamo bugs.
     'hints-count-towards-quorum': {
       name: 'Hint ko quorum mein gina',
       text: 'Hint, yaani offline replica ke liye rakha write, W mein aise gina jaata hai jaise woh pahunch gaya ho; phir us replica se stale read milta hai.',

@@ -68,7 +68,6 @@ export const hi: BugMessages = {
     'answers-again': 'सारे fault ठीक होने के बाद हर क्लाइंट को समय पर जवाब मिलता है',
   },
   list: {
-    // Raft bugs.
     'commit-old-term-by-counting': {
       name: 'पुराने term की एंट्री commit',
       text: 'नया leader पुराने term की एंट्री को सिर्फ़ replica गिनकर commit कर देता है (Raft पेपर का Figure 8); अगला leader उसे फिर भी मिटा सकता है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
@@ -121,7 +120,6 @@ export const hi: BugMessages = {
       name: 'Joint consensus नहीं',
       text: 'Cluster एक ही बार में तीन से पाँच voter का हो जाता है; कुछ देर पुराने और नए configuration की अपनी-अपनी majority होती है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
     },
-    // Interbank payment bugs.
     'gives-back-on-silence': {
       name: 'Timeout पर रिफ़ंड',
       text: 'दूसरे बैंक का timeout होते ही रिफ़ंड हो जाता है; पर सिर्फ़ उसका जवाब खोया था, और अब पैसा देने वाले और पाने वाले दोनों के पास है।',
@@ -138,7 +136,6 @@ export const hi: BugMessages = {
       name: 'Failover के बाद recovery नहीं',
       text: 'नया leader पुराने leader के अधूरे पेमेंट आगे नहीं बढ़ाता; वे हमेशा पेंडिंग रहते हैं।',
     },
-    // Dynamo bugs.
     'hints-count-towards-quorum': {
       name: 'Hint को quorum में गिना',
       text: 'Hint, यानी ऑफ़लाइन replica के लिए रखा write, W में ऐसे गिना जाता है जैसे वह पहुँच गया हो; फिर उस replica से stale read मिलता है।',

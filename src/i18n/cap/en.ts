@@ -1,4 +1,3 @@
-/** Messages that explain C, A and P. */
 import { count, list, plural } from '../format.ts';
 
 export const en = {

@@ -1,4 +1,3 @@
-/** Messages for the summary card, interview questions, teacher's sheet and handout. */
 export const en = {
   card: {
     title: 'C, A, P on one card',
@@ -131,7 +130,10 @@ export const en = {
       expect: 'The class will guess',
       after: 'Then',
     },
-    /** Each row: what is on screen, the question to ask, the audience's likely answer, and the follow-up. */
+    /**
+     * Rows of the teacher's sheet. Each has what is on screen, the question to ask, the audience's likely answer,
+     * and the follow-up.
+     */
     rows: {
       intro: [
         'C, A and P',

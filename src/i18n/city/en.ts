@@ -1,4 +1,3 @@
-/** Messages for the service time and overload panel. */
 import { count, plural } from '../format.ts';
 
 export const en = {

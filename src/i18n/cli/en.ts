@@ -32,7 +32,6 @@ export const en = {
     nothingCalled: (p: { what: string }) =>
       `No scenario, file or link "${p.what}"; --list shows the built-in scenarios.`,
   },
-  /** One-line help for each command. */
   commands: {
     serve: 'Serves the page on this computer, and prints its address.',
     simulate: 'Runs a scenario, a saved run or a link.',

@@ -13,7 +13,6 @@ import type { CliMessages } from './en.ts';
 import { hiLatn } from './hi-latn.ts';
 import { hi } from './hi.ts';
 
-/** The command line's own messages, plus the catalogues that it shares with the page. */
 export type CliWords = CliMessages & {
   readonly problems: ProblemMessages;
   readonly mistakes: Pick<BugMessages, 'list' | 'promises'>;

@@ -5,7 +5,6 @@
 export const schemaTitle = 'CAP Local scenario, version 1';
 export const schemaMeans =
   'Places, cables, machines, services, clients and a timeline of faults. All times are whole microseconds, or texts with a unit such as "15 ms". References (which place, cable, machine, client) are checked when the file is opened.';
-/** Description of a duration written as a string. */
 export const schemaTime = 'A number and its unit: us, µs, ms, s, min or h.';
 
 /** Titles of array items and map values, by path. */

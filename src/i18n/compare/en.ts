@@ -1,11 +1,9 @@
-/** Messages for comparing several runs side by side. */
 import { list } from '../format.ts';
 import { en as rows } from '../dashboard/en.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-/** The respects in which the compared runs differ. */
 export interface ComparedDifferences {
   readonly systems: boolean;
   readonly hands: boolean;
@@ -28,18 +26,18 @@ const written = (it: ValueNounsEn) => ({
   rule: (p: { n: number }) => `Mode of system ${p.n}`,
   remove: (p: { n: number; rule: string; numbers: string }) =>
     `Remove system ${p.n}: ${p.rule}, ${p.numbers}`,
-  /** Shown beside the mode of a system that uses the upstream defaults. */
+  /** Shown beside the mode of a compared run that uses the real systems' default settings. */
   asShipped: 'as shipped',
   numbers: 'Settings',
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** `systems` holds the numbers of the compared systems in which the client is still waiting. */
+  /** `systems` holds the numbers of the side-by-side runs in which the client is still waiting for a reply. */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
   rows,
-  /** Labels for the systems with the best results. */
+  /** Labels that mark which of the side-by-side runs did best. */
   headline: {
     available: (p: { sides: number }): string =>
       p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,

@@ -1,4 +1,3 @@
-/** Messages for importing, checking and exporting histories. */
 import { count, exactMoment } from '../format.ts';
 import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
 

@@ -17,7 +17,6 @@ export const MODEL_TERMS = {
   eventual: 'Eventual consistency',
 } as const;
 
-/** Short model names for the hierarchy diagram. */
 export const SHORT_TERMS = {
   ...MODEL_TERMS,
   sequential: 'Sequential',

@@ -1,4 +1,3 @@
-/** English: a system's choice row, its scoreboard, and the cases behind a reading. */
 import { count, moment, rupees } from '../format.ts';
 
 export const en = {
@@ -13,7 +12,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** Of a scenario that is no system. */
+    /** Labels for a scenario that does not belong to a case study. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',
@@ -37,7 +36,7 @@ export const en = {
     postedAt: (p: { at: number }) => `Paid with the batch at ${moment(p.at)}.`,
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
-    /** `of`: how many are not shown, of which `n` can be. */
+    /** `of` is the number of hidden items; `n` is how many of them the button reveals. */
     more: (p: { n: number; of: number }) =>
       p.n === p.of ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.of)} more`,
     fewer: 'Show fewer',

@@ -1,4 +1,3 @@
-/** Hinglish: a system's choice row, its scoreboard, and the cases behind a reading. */
 import { count, moment, rupees } from '../format.ts';
 import type { ControlMessages } from './en.ts';
 

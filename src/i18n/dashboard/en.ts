@@ -1,4 +1,3 @@
-/** Messages for the dashboard, also used by the side-by-side comparison. */
 import { count, plural } from '../format.ts';
 
 export const en = {

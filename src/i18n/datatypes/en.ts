@@ -1,4 +1,3 @@
-/** English nouns and verbs for each kind of stored value. */
 import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
@@ -14,16 +13,16 @@ export interface ValueNounsEn extends ValueNouns {
   readonly named: ChangePhrase;
   /** Names lost writes, e.g. "a confirmed ₹400" or "2 confirmed likes". */
   readonly lost: (n: number, amount: number) => string;
-  /** The phone's text for a successful change. */
+  /** The text on a client's phone screen after a successful change. */
   readonly done: string;
   /** Collective noun for the background clients. */
   readonly people: string;
   /** What a read asks for (`state`), and what background clients ask to do (`crowd`). */
   readonly state: string;
   readonly crowd: string;
-  /** The most common kind of change for this value. */
+  /** The most common kind of change (pay, add or write) for this kind of value. */
   readonly usual: keyof ByChange<unknown>;
-  /** The action that the page suggests to the user. */
+  /** The request that the page suggests the user try, as a phrase. */
   readonly tryIt: string;
   /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
   readonly left: (n: number) => string;

@@ -1,10 +1,12 @@
-/** Messages for choosing which service and key the page focuses on. */
 import type { Language } from '../../engine/internal.ts';
 import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /** For statistics and log panels: `about` names the focused key, `all` marks what covers the whole system. */
+  /**
+   * For the statistics and log panels: `about` names the key being displayed, and `all` marks what covers the
+   * whole system.
+   */
   readonly about: (name: string) => string;
   readonly all: string;
   /** Shown beside the mode when each service has its own: says what this service stores. */

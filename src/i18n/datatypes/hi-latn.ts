@@ -1,4 +1,4 @@
-/** Hinglish nouns for each kind of stored value. All nouns for changes are masculine, so one sentence form fits all. */
+/** All Hinglish nouns for changes are masculine, so one sentence form fits every kind of value. */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';

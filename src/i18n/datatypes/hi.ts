@@ -1,4 +1,4 @@
-/** Hindi nouns for each kind of stored value. All nouns for changes are masculine, so one sentence form fits all. */
+/** All Hindi nouns for changes are masculine, so one sentence form fits every kind of value. */
 import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
@@ -15,14 +15,13 @@ export interface ValueNounsHi extends ValueNouns {
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly left: (n: number) => string;
   readonly began: (n: number) => string;
-  /** Noun for what a read returns, e.g. "बैलेंस" or "बोर्ड". The next field names the read itself. */
+  /** `state` is the noun for what a read returns, e.g. "बैलेंस"; `looked` names the read itself. */
   readonly state: string;
   readonly looked: string;
-  /** The phone's text for a successful change. */
+  /** The text on a client's phone screen after a successful change. */
   readonly done: string;
   /** Collective noun for the background clients, for use before का and को. */
   readonly people: string;
-  /** Names lost writes. */
   readonly lost: (n: number, amount: number) => string;
   /** The action's noun, for use before कीजिए and करके. */
   readonly act: string;

@@ -1,4 +1,3 @@
-/** Messages for editing a shared list or text. */
 import { count } from '../format.ts';
 import type { Language } from '../../engine/internal.ts';
 

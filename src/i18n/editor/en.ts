@@ -1,4 +1,3 @@
-/** Messages for the scenario editor and its validation. */
 import { count, plural } from '../format.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import { upperFirst } from '../datatypes/record.ts';

@@ -1,4 +1,3 @@
-/** Number formats for the faults panel. The user picks these values, so most are round. */
 import { duration } from '../format.ts';
 
 /** Formats a duration without a trailing ".0": "15 s", "2.5 s", "200 ms". */

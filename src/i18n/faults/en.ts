@@ -1,9 +1,7 @@
-/** Messages for the faults panel ("Break more"). */
 import { count, list } from '../format.ts';
 import { amount, share, signed } from './amounts.ts';
 import type { LinkState, HostPairNames, HostPairSummary } from './shapes.ts';
 
-/** Lists up to three cables by name; more are only counted. */
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'and');
 
@@ -163,7 +161,7 @@ export const en = {
       p.messages === 1
         ? 'One more in the background'
         : `${count(p.messages)} more in the background`,
-    /** Shown when a tap hits several messages. */
+    /** Shown when the user's tap on the map hits several messages. */
     which: 'Which message?',
     drop: 'Drop it',
     double: 'Duplicate it',
@@ -251,7 +249,6 @@ export const en = {
     quick: 'Reset latency',
     storm: (p: { lasts: number }) => `Storm for ${amount(p.lasts)}`,
   },
-  /** Messages for switching mode mid-run. */
   switchNow: {
     notSerial: 'Not possible: SERIAL and LOCAL_SERIAL must be on from the start of a run.',
     lead: 'The run goes on in another mode. Each replica starts from the data it has; the switch carries no data across a partition.',

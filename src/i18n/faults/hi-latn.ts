@@ -3,7 +3,6 @@ import { amount, share, signed } from './amounts.ts';
 import type { FaultMessages } from './en.ts';
 import type { HostPairSummary } from './shapes.ts';
 
-/** Lists a few cables by name; more are only counted. */
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'aur');
 

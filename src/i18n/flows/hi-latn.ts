@@ -1,4 +1,3 @@
-/** Hinglish: what is true of any flow's table. */
 import { seconds } from '../grammar/hi-latn.ts';
 import { count, duration, rupees } from '../format.ts';
 import type { FlowMessages } from './en.ts';

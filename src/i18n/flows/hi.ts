@@ -1,4 +1,3 @@
-/** हिन्दी: what is true of any flow's table. */
 import { seconds } from '../grammar/hi.ts';
 import { count, duration, rupees } from '../format.ts';
 import type { FlowMessages } from './en.ts';

@@ -1,9 +1,6 @@
-/** Messages for the gallery of systems and the current system's panel. */
-
 export const en = {
   title: 'Systems',
   lead: 'A database keeps more than money, and not everything needs the same mode.',
-  /** Marks the system that is currently open. */
   here: 'on screen now',
   tries: 'Try it',
   ofSystem: (p: { name: string }) => `${p.name}: Try it`,
@@ -20,7 +17,7 @@ export const en = {
   measured: 'Measured here',
   scripted: 'The wallet, with a scripted partition',
   all: 'All systems',
-  /** The built-in scenarios that are no system. */
+  /** Built-in scenarios that do not belong to a case study. */
   scenarios: {
     mumbai: {
       name: 'Mumbai',

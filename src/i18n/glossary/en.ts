@@ -188,7 +188,6 @@ const entries: Readonly<Record<Term, Entry>> = {
   ],
 };
 
-/** Extra search keywords for glossary entries. */
 const synonyms: Readonly<Partial<Record<Term, string>>> = { lww: 'lost writes' };
 
 export const en = {

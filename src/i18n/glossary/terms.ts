@@ -1,12 +1,11 @@
 /** Finds glossary terms in a text. Terms are written in Latin script in every language. */
 
-/** Restricts a pattern to whole words: no letter or hyphen may touch the match. */
 const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * Patterns by term. Abbreviations match only in capitals. A word with an everyday sense matches only in a
- * technical context, or before Devanagari, where Latin script implies the term.
+ * Patterns by glossary term. Abbreviations match only in capitals. A word that also has an everyday sense matches
+ * only in a technical phrase, or in Hindi text, where Latin script implies the term.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,

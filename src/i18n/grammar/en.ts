@@ -1,4 +1,3 @@
-/** English grammar helpers for numbers, replica counts and partition sides. */
 import { count } from '../format.ts';
 
 const numbers = ['No', 'One', 'Two', 'Three', 'Four', 'Five'];
@@ -13,10 +12,8 @@ export const cablesCut = (n: number): string =>
 
 /** Where the replicas that a consistency level requires must be. */
 export type Where = 'anywhere' | 'own-region' | 'every-region';
-/** The operations that a partition side can still serve. */
 export type Can = 'both' | 'read' | 'write' | 'neither';
 
-/** A quorum: the number of replicas required, out of how many, and where. */
 export interface QuorumShare {
   readonly need: number;
   readonly of: number;

@@ -1,4 +1,3 @@
-/** Hinglish grammar helpers for numbers, replica counts and partition sides. */
 import { count } from '../format.ts';
 import type { QuorumShare, Where } from './en.ts';
 

@@ -1,4 +1,3 @@
-/** Hindi grammar helpers for numbers, replica counts and partition sides. */
 import { count } from '../format.ts';
 import type { QuorumShare, Where } from './en.ts';
 
@@ -16,7 +15,6 @@ export function ofCopies(copies: string, where: Where): string {
 export const isApart = (cut: string): string =>
   `${cut} बाक़ी से अलग ${/ और /.test(cut) ? 'हैं' : 'है'}।`;
 
-/** Formats a ticking age in whole seconds, with the unit in full. */
 export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
 
 const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन के ', 'every-region': 'हर रीजन के ' };

@@ -1,6 +1,6 @@
 /**
  * Messages about imported histories: file errors, check results and explanations. Each error says how to fix it.
- * A, B, C refer to operations listed earlier.
+ * Explanations first list the operations as A, B, C, and then refer to them by letter.
  */
 interface At {
   /** A position in the file, e.g. "line 12" or "event 12". */
@@ -10,7 +10,6 @@ interface At {
 export const en = {
   line: (p: { line: string }) => `line ${p.line}`,
   event: (p: { event: string }) => `event ${p.event}`,
-  /** Location prefix of an error message. */
   where: (p: { line: string; event: string | null }) =>
     p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`,
   problems: {
@@ -109,7 +108,6 @@ export const en = {
     behind: (p: { processes: string }) =>
       `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
   },
-  /** Descriptions of the value that a field or an operation requires. */
   expected: {
     name: 'a name or a number',
     text: 'a text',
@@ -192,7 +190,6 @@ export const en = {
       'read-committed': 'read committed',
       'read-uncommitted': 'read uncommitted',
     },
-    /** A short description of each isolation level's guarantee. */
     isolationMeans: {
       'strict-serializable': 'one after another, in real-time order',
       'strong-session-serializable': 'one after another, each client’s own in order',
@@ -219,7 +216,6 @@ export const en = {
     /** `what` is the operation in history notation, e.g. read x → 3. */
     is: (p: { name: string; what: string; process: string; from: string; to: string | null }) =>
       `${p.name} is ${p.what} by process ${p.process}, ${p.to === null ? `from event ${p.from} on` : `events ${p.from} to ${p.to}`}.`,
-    /** Introduces an operation of a transactional history. */
     ofSession: (p: { name: string; what: string; process: string }) =>
       `${p.name} is ${p.what} of session ${p.process}.`,
     refused: 'refused',

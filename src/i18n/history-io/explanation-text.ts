@@ -1,4 +1,3 @@
-/** Explains why no order of some operations is valid, in sentences that call the operations A, B, C. */
 import { list } from '../format.ts';
 import type { RecordMessages } from './en.ts';
 
@@ -49,12 +48,10 @@ export function letter(at: number): string {
   return at < 26 ? name : `${name}${Math.floor(at / 26)}`;
 }
 
-/** Returns one sentence per operation, followed by why they contradict each other. */
 export function explanationSentences(words: RecordMessages, result: ExplanationLike): string[] {
   return [...operationSentences(words, result.operations), ...reasonSentences(words, result)];
 }
 
-/** Introduces each operation and its letter. */
 export function operationSentences(
   words: RecordMessages,
   operations: readonly ExplainedOperationLike[],
@@ -72,7 +69,6 @@ export function operationSentences(
   });
 }
 
-/** Explains why no valid order exists, and which results would have been valid. */
 export function reasonSentences(words: RecordMessages, result: ExplanationLike): string[] {
   const { fine, blame } = result;
   const say = words.explanation;

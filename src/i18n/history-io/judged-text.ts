@@ -1,4 +1,3 @@
-/** Describes the result of checking an imported history. */
 import { count } from '../format.ts';
 import type { RecordMessages } from './en.ts';
 
@@ -45,13 +44,11 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
   return say.violated({ property, at: placeText(words, judgement.firstBad, badLine) });
 }
 
-/** Names an event, with its line number if it has one. */
 export function placeText(words: RecordMessages, event: number, line: number | null): string {
   const said = words.event({ event: String(event) });
   return line === null ? said : `${said} (${words.line({ line: String(line) })})`;
 }
 
-/** Lists each isolation level with its verdict, weakest first. */
 export function levelsText(
   { judged: say }: RecordMessages,
   verdicts: Readonly<Record<Level, Verdict>>,
@@ -68,7 +65,6 @@ export interface IsolationLike {
   readonly isUnproven?: true;
 }
 
-/** Names each transaction anomaly found, and the strongest isolation level that still holds. */
 export function isolationSentences(
   { judged: say }: RecordMessages,
   { verdict, anomalies, holds, isUnproven }: IsolationLike,

@@ -1,8 +1,6 @@
-/** Describes errors and warnings in a history file, each prefixed with its location. */
 import { count } from '../format.ts';
 import type { RecordMessages } from './en.ts';
 
-/** A problem as reported by the history parsers. */
 export interface RecordProblemLike {
   readonly kind: keyof RecordMessages['problems'];
   readonly line: number;

@@ -1,7 +1,6 @@
 /** Messages for the laboratory. Titles of papers and their tables are not translated. */
 import { count } from '../format.ts';
 
-/** Text for a published experiment: its question and its setup. */
 export interface ExperimentText {
   readonly title: string;
   readonly text: string;
@@ -80,7 +79,10 @@ export const en = {
   /** Formats a 95% confidence interval. */
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
   atLeast: (p: { from: string }) => `${p.from} or more`,
-  /** `open` counts the results whose sampling error is still wider than the grey band. */
+  /**
+   * `n` of `of` results match the paper. `open` counts those whose sampling error is still wider than the
+   * tolerance.
+   */
   fit: (p: { n: number; of: number; open: number }) =>
     p.n === p.of
       ? `All ${count(p.of)} numbers fit the paper’s.`

@@ -1,9 +1,11 @@
-/** Messages for the lesson UI, its readings and lesson authoring. */
 interface Named {
   readonly name: string;
 }
 
-/** Each reading's label and explanation. `name` is the client, site or invariant that it measures. */
+/**
+ * The label and explanation of each metric used in lessons. `name` is the client, site or invariant that it
+ * measures.
+ */
 const readings = {
   says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
   sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],

@@ -1,4 +1,3 @@
-/** Messages for the map's legend. */
 export const en = {
   close: 'Close the legend',
   groups: {

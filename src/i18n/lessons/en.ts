@@ -1,4 +1,7 @@
-/** Texts of the built-in lessons, by lesson id and key. `{reading}` is filled in from the run. */
+/**
+ * Texts of the built-in lessons, by lesson id and key. A metric's name in braces is replaced with its value in the
+ * run.
+ */
 import { plural } from '../format.ts';
 
 export const en = {
@@ -320,7 +323,6 @@ interface Named {
   readonly name: string;
 }
 
-/** Labels used in the lessons' figures. */
 export const figures = {
   boxes: {
     payer: (p: Named) => `${p.name}’s phone`,

@@ -1,4 +1,3 @@
-/** Messages for the meters' detail drawers. */
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { lostCause } from '../inspector/lost-cause/en.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
@@ -22,7 +21,6 @@ const written = (it: ValueNounsEn) => ({
   },
   holds: (p: { answered: number; of: number }) =>
     `${count(p.answered)} of ${count(p.of)} answered: ${p.answered === p.of ? 'yes, so far' : 'not each time'}`,
-  /** Label used in the exported totals. */
   sinceCut: 'since the partition began',
   inViolations: 'Answers that are part of a violation',
   notTried: 'not tried yet',
@@ -89,7 +87,7 @@ const written = (it: ValueNounsEn) => ({
   hintsNone: 'None are waiting.',
   hintRow: (p: { holder: string; owner: string; n: number }) =>
     `${p.holder} keeps ${plural(p.n, 'hint', 'hints')} for ${p.owner}`,
-  /** Describes a hint that a replica holds after a mode switch, until its peers have the write. */
+  /** Describes writes that a replica acknowledged before a mode switch, and keeps until a majority has them. */
   hintOwn: (p: { holder: string }) =>
     `${p.holder} keeps what it had confirmed until a majority has it`,
   lookInside: (p: { place: string }) => `Inspect ${p.place}`,
@@ -174,7 +172,6 @@ const written = (it: ValueNounsEn) => ({
     sent: 'all sent',
     serving: 'for requests',
     died: 'lost',
-    /** Short labels for the ends of chart lines. */
     short: {
       copies: 'replicas',
       records: 'keys',

@@ -1,4 +1,3 @@
-/** Messages for the About and Keys panels. */
 import { exactSeconds, moment } from '../format.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
@@ -8,7 +7,6 @@ const written = (it: ValueNounsEn) => ({
   /** Menu entries other than those that the panels define. */
   menu: {
     replay: 'Replay the introduction',
-    /** Section headings of the More menu. */
     used: 'Used last',
     look: 'Look closer',
     change: 'Change it',
@@ -24,7 +22,6 @@ const written = (it: ValueNounsEn) => ({
   },
   about: {
     title: 'About this run',
-    /** Warns that the scenario has injected bugs, listed by name. */
     broken: (p: { bugs: readonly string[] }) =>
       `Injected bugs: ${p.bugs.join(', ')}. A correct system does not do this.`,
     real: (p: { system: string }) =>
@@ -62,7 +59,6 @@ const written = (it: ValueNounsEn) => ({
     notice: 'Licences and credits',
     same: 'The same seed and the same interventions give the same hash on every machine.',
   },
-  /** Messages for replacing the current run with a link or a file. */
   system: {
     link: 'Paste a link somebody shared',
     open: 'Open',
@@ -70,7 +66,6 @@ const written = (it: ValueNounsEn) => ({
     fileMeans: 'A JSON file, as the command “simulate” reads it. It never leaves this device.',
     stays: 'What runs now stays until the new one has been read without errors.',
   },
-  /** Messages for presenter view. */
   room: {
     means: 'Full screen, light and large. A clicker leads through it.',
   },

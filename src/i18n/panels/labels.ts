@@ -3,7 +3,6 @@ import type { Language } from '../load.ts';
 
 export interface PanelLabel {
   readonly title: string;
-  /** A short description of the panel. */
   readonly means?: string;
   /** The description in the keyboard shortcut list. Defaults to `title`. */
   readonly key?: string;

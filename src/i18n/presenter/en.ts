@@ -1,4 +1,3 @@
-/** Messages for presenter view. */
 import { dailyPriceOf } from '../price/en.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
@@ -9,7 +8,6 @@ const written = (it: ValueNounsEn) => ({
   again: 'Started again.',
   /** Shown when there is no earlier step. */
   begins: 'It begins here.',
-  /** Announces what the next key press will do. */
   next: {
     cut: (p: { cut: string }) => `Next cut: ${p.cut}.`,
     pay: (p: { who: string; amount: number }) => `Next: ${p.who} ${it.does(it.usual, p.amount)}.`,
@@ -20,7 +18,6 @@ const written = (it: ValueNounsEn) => ({
     repair: 'Next: everything is repaired.',
     story: 'Next: the whole story, from its beginning.',
   },
-  /** Compares the measured latency of the same payment in two modes. */
   dailyPrice: dailyPriceOf(it),
 });
 

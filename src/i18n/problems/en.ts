@@ -1,7 +1,6 @@
-/** Error messages and warnings for links and files. */
 import { en as revisions } from '../revisions/en.ts';
 
-/** Ends a warning with a suggestion ("; is it …?"), or with a full stop if there is none. */
+/** `perhaps` is the suggested value, or '' if there is none. */
 const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
   perhaps === '' ? '.' : `; is it ${perhaps}?`;
 
@@ -9,7 +8,6 @@ export const en = {
   link: (p: { reason: string }) => `This link cannot be opened. ${p.reason} Your run stays.`,
   file: (p: { reason: string }) => `This file cannot be opened. ${p.reason} Your run stays.`,
   whole: 'the whole',
-  /** The position of a problem in the file. */
   line: (p: { line: string }) => `line ${p.line}`,
   column: (p: { line: string; column: string }) => `line ${p.line}, column ${p.column}`,
   'not-json': 'The text is not JSON.',

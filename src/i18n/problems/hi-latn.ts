@@ -1,7 +1,6 @@
 import { hiLatn as revisions } from '../revisions/hi-latn.ts';
 import type { ProblemMessages } from './en.ts';
 
-/** Ends a warning with a suggested value, or with a full stop if there is none. */
 const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
   perhaps === '' ? '.' : `; kya ${perhaps} likhna tha?`;
 

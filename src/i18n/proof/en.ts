@@ -1,7 +1,3 @@
-/**
- * Messages for the "See why" panel: the proof diagram, the two contradictory orders, the cause, and the map
- * highlight.
- */
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
@@ -44,7 +40,6 @@ interface Did {
   readonly what: string;
 }
 
-/** Names the cut cables, e.g. "The harbour cable was cut" or "The harbour and Airoli cables were cut". */
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} cables were cut`;
   return `The ${list(fibres, 'and')} ${fibres.length === 1 ? 'cable was' : 'cables were'} cut`;
@@ -117,7 +112,6 @@ const written = (it: ValueNounsEn) => ({
             `Who lost the ${it.sum(p.amount)}? ${p.who}: it went in, and the wallet does not have it.`,
         }
       : null,
-  /** Accessible name of the proof diagram. */
   picture: 'Who did what, in the order of time',
   asTable: 'The same as a table',
   bar: {
@@ -162,7 +156,6 @@ const written = (it: ValueNounsEn) => ({
     missed: (p: { a: OperationLabel; b: OperationLabel; c: OperationLabel }) =>
       `${named(p.c, it)} had to know of ${named(p.a, it)} and still saw what ${named(p.b, it)} had left`,
   },
-  /** One-sentence explanations of why `reader` missed a write. */
   cause: {
     label: 'Cause',
     /** The replication message was dropped on a cut link. */
@@ -216,7 +209,7 @@ const written = (it: ValueNounsEn) => ({
       `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
     unsent: (p: MissedWriteParams & { place: string }) =>
       `${p.place} had not heard of ${it.whose(p)}.`,
-    /** Announces the violation, which the verdict board does not count yet at that moment. */
+    /** Announces the coming violation, which the page's verdict does not include yet at the moment shown. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
   backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,
@@ -235,7 +228,6 @@ const written = (it: ValueNounsEn) => ({
   lost: 'Lost writes: confirmed, then lost',
   lostFirst: (p: { n: number; of: number }) =>
     `Lost writes: the first ${count(p.n)} of ${count(p.of)}`,
-  /** Reasons why an operation failed or has an unknown outcome. */
   why: {
     'no-leader': (p: { place: string; have: number; of: number }) =>
       `${p.place} reaches ${p.have} of ${p.of} replicas, which is no majority. It refuses rather than guess.`,

@@ -1,6 +1,6 @@
 import type { ModeLabelTable } from './record.ts';
 
-export const dynamo = {
+export const dynamoNames = {
   ap: {
     en: {
       name: 'Always answer',

@@ -1,10 +1,9 @@
-/** Display names of all modes that a service can run in. */
 import type { Language } from '../../engine/internal.ts';
-import { dynamo } from './dynamo.ts';
-import { raft } from './raft.ts';
+import { dynamoNames } from './dynamo.ts';
+import { raftNames } from './raft.ts';
 import type { ModeLabels } from './record.ts';
 
-const MODE_LABELS = { ...raft, ...dynamo };
+const MODE_LABELS = { ...raftNames, ...dynamoNames };
 type Called = Readonly<Record<keyof typeof MODE_LABELS, ModeLabels>>;
 
 export const modeLabelsIn = (language: Language): Called =>

@@ -1,6 +1,6 @@
 import type { ModeLabelTable } from './record.ts';
 
-export const raft = {
+export const raftNames = {
   cp: {
     en: {
       name: 'Refuse rather than be wrong',

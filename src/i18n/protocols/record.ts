@@ -1,4 +1,3 @@
-/** Display names of one mode. */
 import type { Language } from '../../engine/internal.ts';
 
 export interface ModeLabels {
@@ -12,5 +11,4 @@ export interface ModeLabels {
   readonly choice: string;
 }
 
-/** Display names by mode and language. */
 export type ModeLabelTable = Readonly<Record<string, Readonly<Record<Language, ModeLabels>>>>;

@@ -1,4 +1,3 @@
-/** Messages about a run made with another engine revision. */
 import { moment } from '../format.ts';
 
 export const en = {

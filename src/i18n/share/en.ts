@@ -1,4 +1,3 @@
-/** Messages for sharing and export. */
 import { count, list, moment, wholeSeconds } from '../format.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
@@ -40,7 +39,6 @@ const written = (it: ValueNounsEn) => ({
     loopback: (p: { address: string }) =>
       `${p.address} opens only on this computer. For other devices, join a network and start CAP Local with --host 0.0.0.0, or put the page on a website.`,
     file: 'This page is a file on this device, so its links open only here. For other devices, put the page on a website, or send the run as a file.',
-    /** Short form for tight spaces. */
     notOnPhones: 'Phones cannot open this address',
   },
 
@@ -72,7 +70,7 @@ const written = (it: ValueNounsEn) => ({
       `All metrics, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
     totals: 'Save the totals',
     bySecond: 'Save second by second',
-    /** Heading of the column that names each row's system, if there are several. */
+    /** Heading of the column that says which side-by-side run a row belongs to, if there are several. */
     system: 'System',
     answeredAt: (p: { place: string }) => `${p.place}: answered`,
     askedAt: (p: { place: string }) => `${p.place}: asked`,
@@ -110,7 +108,7 @@ const written = (it: ValueNounsEn) => ({
     compare: 'Compare the modes',
     own: 'Make my own copy',
     whole: 'Open the whole page',
-    /** Label of the link that explains the upstream defaults, when a run uses them. */
+    /** Label of the link that explains the real systems' default settings, shown when a run uses them. */
     asShipped: 'As shipped: the originals’ numbers',
     refused:
       'Whoever shared this lets you play and compare it. Press “Make my own copy” to change it.',

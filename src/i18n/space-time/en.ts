@@ -3,7 +3,6 @@ import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-/** Display names of a message's sender and receiver. */
 interface Ends {
   readonly from: string;
   readonly to: string;
@@ -61,7 +60,7 @@ const written = (it: ValueNounsEn) => ({
   paused: 'paused',
   quiet: (p: { lasts: number }) => `${duration(p.lasts)} skipped`,
   empty: 'Nothing of this was sent so far.',
-  /** Shown when the diagram follows the run but no new events occur. */
+  /** Shown when the diagram follows the playhead but there have been no new events. */
   since: 'Nothing was done since: this is what happened last.',
   reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',
@@ -152,7 +151,6 @@ const written = (it: ValueNounsEn) => ({
     block: 'blocked',
     switch: 'too late',
   },
-  /** Descriptions of each message type's payload. */
   says: {
     request: (p: About) => `${p.from} asks ${p.to} for ${p.what}.`,
     reply: (p: Ends & { told: string }) => `${p.from} answers ${p.to}: ${p.told}.`,

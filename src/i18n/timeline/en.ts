@@ -1,22 +1,19 @@
-/** Messages for the timeline and its branches. */
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-/** The outcome of an operation. */
 export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
 
 const written = (it: ValueNounsEn) => ({
   title: 'Timeline',
-  /** The slider's accessible name and value text. */
   slider: 'Moment on screen',
   value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
   returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
   /** Text of the toast shown while the user views an earlier time. */
   at: (p: { at: number }) => `You are looking at the past: ${exactMoment(p.at)}.`,
   toNow: 'Return to now',
-  /** Says that the timeline belongs to the first of several compared systems. */
+  /** Says that the timeline belongs to the first of several side-by-side runs. */
   ofFirst: (p: { rule: string }) => `First system: ${p.rule}`,
   fold: 'Collapse idle time',
   past: 'In the past: whatever you do here starts a new branch.',

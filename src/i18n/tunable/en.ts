@@ -1,4 +1,3 @@
-/** Messages for the quorum settings panel. */
 import { count, duration, plural } from '../format.ts';
 import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';

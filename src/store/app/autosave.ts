@@ -22,9 +22,7 @@ import type { State } from '../state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export class Autosave {
-  /** The saved state at startup. */
   readonly saved: Saved;
-  /** True on a first visit, when nothing was saved. */
   readonly isNew: boolean;
   /** Storage for runs and drafts saved as text. */
   readonly storage: Storage;
@@ -46,7 +44,6 @@ export class Autosave {
     this.visited = new Set([this.saved.fragment]);
   }
 
-  /** Starts a new history entry before showing another run, and marks the current run as visited. */
   turn(): void {
     this.ports.address.turn?.();
     this.visited.add(this.last.fragment);
@@ -66,7 +63,7 @@ export class Autosave {
     return opened?.ok ? opened.link : null;
   }
 
-  /** `fragmentOf` builds the current run's link. Pass null during the opening. */
+  /** `fragmentOf` builds the current run's link. Pass null during the guided intro. */
   save(
     state: State,
     openingSeen: boolean,
@@ -74,7 +71,8 @@ export class Autosave {
   ): void {
     const features = fragmentOf && this.ports.workshop.now();
     if (fragmentOf && !features) {
-      // The link code is not loaded: keep the previously saved run. Load errors are reported on a user action.
+      // The code that builds links is not loaded yet, so keep the previously saved run. A failed download is
+      // reported on the next user action.
       this.ports.workshop.load().catch(() => undefined);
       const { fragment, playhead } = this.last;
       this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
@@ -85,7 +83,7 @@ export class Autosave {
     this.write(savedFrom(state, openingSeen, fragment));
     const moved = !isRunUnchanged(before, this.last);
     this.saveRunText(features && fragment === '' ? features : null, state.run, moved);
-    // A stale URL would make a reload open a different run.
+    // Update the URL too; a stale one would make a reload open a different run.
     if (fragment !== null) this.ports.address.write(fragment);
   }
 
@@ -97,8 +95,8 @@ export class Autosave {
   }
 
   /**
-   * Writes an oversized run's text when it changes, and clears it once the run fits a link again. Another tab's
-   * text in shared storage is left alone until this tab's run has `moved`.
+   * Stores as text a run that is too large for a link, whenever it changes, and clears that text once the run fits
+   * again. Another tab's text in shared storage is replaced only if this tab's run has changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;
@@ -108,7 +106,7 @@ export class Autosave {
     if (run === this.savedAsText && (isOurs || !moved)) return;
     this.savedAsText = run;
     const text = features && run ? features.runFileText(run) : '';
-    // Write both separately, since only one storage may be full.
+    // Write to the per-tab and the shared storage separately, since one may be full while the other is not.
     writeRunText(tab, text);
     if (run || isOurs) writeRunText(storage, text);
   }

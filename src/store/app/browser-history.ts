@@ -1,14 +1,17 @@
 /**
- * Browser history entries. Each page visit has its own number; overlays (a panel, comparison, presenter view) add
- * entries with the same number (ui/base/back.ts). Visits that show the same run share a run number, so navigating
- * between them does not reload it.
+ * Browser history entries. Each page visit has its own number; overlays (a panel, the side-by-side view, presenter
+ * view) add entries with the same number (ui/base/back.ts). Visits that show the same run share a run number, so
+ * navigating between them does not reload it.
  */
 interface Entry {
   readonly visit?: number;
   readonly run?: number;
-  /** True if the opening was playing at this entry. It has no link to restore from. */
+  /** True if the guided intro was playing at this entry. The intro has no link from which it could be restored. */
   readonly opening?: boolean;
-  /** Number of overlays open at this entry that persist across visits. */
+  /**
+   * Number of overlays open at this entry that stay open on navigation to another page: the side-by-side and
+   * presenter views.
+   */
   readonly lasting?: number;
 }
 
@@ -23,7 +26,10 @@ function nextNumber(): number {
   return lastNumber;
 }
 
-/** Call after navigation. Returns what differs at the new entry; a followed link has no numbers yet. */
+/**
+ * Call after navigation. Returns what differs from the previous history entry. An entry without a visit number
+ * comes from a followed link.
+ */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
   const isNew = entry().visit === undefined;
@@ -53,7 +59,7 @@ export function visitPage(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Replaces the current entry's URL. The entry now has a link, so it no longer counts as the opening. */
+/** Replaces the current entry's URL. The entry now links to a run, so it no longer counts as the guided intro. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

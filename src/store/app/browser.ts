@@ -1,4 +1,3 @@
-/** Wires the app to the browser: animation frames, storage, the URL and the worker. */
 import { openWorker } from '../../worker/client/channel.ts';
 import type { App } from '../state/app.ts';
 import { createApp } from './create-app.ts';

@@ -1,4 +1,3 @@
-/** Assembles the app from its store, session, opening and actions. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { ENGINE_REVISION } from '../../engine/index.ts';
@@ -39,7 +38,6 @@ import type { LazyFeatures } from './lazy-features.ts';
 const SAVE_EVERY_MS = 3000;
 const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
 
-/** The app's object graph. Actions and the frame tick are its only entry points. */
 class Application implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
@@ -51,7 +49,7 @@ class Application implements App {
   private readonly interventions: InterventionController;
   private readonly idle: IdlePause;
   private openingSeen: boolean;
-  /** The system's reduced-motion preference. The opening may temporarily override it in the store. */
+  /** The OS's reduced-motion preference. The guided intro may temporarily override it in the store. */
   private reducedMotion: boolean;
   private drawing = false;
   /** True once a run has been chosen, from saved state, a link or a user action. */
@@ -87,7 +85,7 @@ class Application implements App {
       },
     };
     this.session = new RunSession(this.store, ports.openChannel, reports, freshCheckpoint());
-    // Restore the playback speed only on a reload; a new visit starts with Auto.
+    // Restore the playback speed only on a reload; a new visit starts with automatic speed.
     if (ports.reloaded === true && saved.speed) this.session.setSpeed(saved.speed);
     this.features = new FeatureLoader(ports.workshop, () =>
       this.session.say({ key: 'notFetched', parameters: {} }),
@@ -119,7 +117,8 @@ class Application implements App {
     this.store.subscribe((now, before) => {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.attend(now);
-      // A reload uses the current URL, so save these changes without waiting for the interval.
+      // A reload restores from the URL, so save changes that belong in the URL without waiting for the autosave
+      // interval.
       if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
     });
   }
@@ -156,7 +155,7 @@ class Application implements App {
     else if (!this.openingSeen && !embedded && !panel) {
       const { notice } = this.state;
       this.director.start(OPENING_SEED);
-      // Keep the notice about an invalid link, which starting the opening clears.
+      // Starting the guided intro clears all notices, so restore the one about an invalid link.
       this.patch({ notice });
     } else {
       const left = features && this.autosave.lastSession(features);
@@ -178,7 +177,8 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // Skip the tick while a swapped-in run is painting, or after a hidden tab or a long stall.
+    // Skip the tick while a prefetched run is being painted for the first time, or after a hidden tab or a long
+    // stall.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
@@ -189,7 +189,8 @@ class Application implements App {
     this.idle.tick(elapsedMs);
     if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
-    // When paused, wait for the hash before saving, so that the URL matches the link that opened it.
+    // When paused, save only once the worker has sent the trace hash. Links include it, so the URL would otherwise
+    // differ from the link that was opened.
     const isDue = this.unsaved && (this.state.playing || this.session.settled);
     if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };
@@ -202,7 +203,6 @@ class Application implements App {
     this.store.setState(state);
   }
 
-  /** Updates a preference and saves it immediately. */
   private choose(state: Partial<State>): void {
     this.patch(state);
     this.save();
@@ -210,7 +210,7 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // When paused, save again once the hash is known.
+    // If paused and the trace hash for the link is not known yet, save again once it is.
     this.unsaved = !this.state.playing && !this.session.settled;
     const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
@@ -238,7 +238,7 @@ class Application implements App {
     return true;
   }
 
-  /** Opens a file's run and starts playing, as on page load, since it is not a shared moment. */
+  /** Opens the run from a file and starts playing it. Unlike a shared link, a file names no moment to pause at. */
   private run(opened: OpenResult): void {
     if (this.open(opened)) this.patch({ playing: true });
     if (opened.ok && opened.doubt) this.patch({ notice: opened.doubt });
@@ -262,7 +262,6 @@ class Application implements App {
       );
   }
 
-  /** Starts free play on a fresh built-in scenario. */
   private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
     const keep = !this.director.playing;
     this.openingSeen = true;
@@ -282,7 +281,7 @@ class Application implements App {
     this.freePlay(scenario, carried);
   };
 
-  /** Reverts to the system's motion preference after a step-by-step opening. */
+  /** Reverts to the OS's motion preference after the guided intro was played step by step. */
   private restoreMotion(): void {
     this.patch({ reducedMotion: this.reducedMotion });
   }
@@ -296,7 +295,7 @@ class Application implements App {
   private proceed(): void {
     if (this.state.asked === 'doors') this.freePlay();
     else {
-      // The primary button also resumes a paused opening.
+      // The primary button also resumes the guided intro if it is paused.
       this.patch({ playing: true, notice: null });
       this.director.event({ kind: 'proceed' });
     }
@@ -338,14 +337,15 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for the link code, so that the outgoing run gets a link in the history.
+      // Wait for the code that builds links to load, so that the outgoing run gets a link in the browser history.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // The opening resumes from its own position, never from a past moment being viewed.
+        // The guided intro resumes from where it left off, so first return from any past moment that the user is
+        // viewing.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
@@ -361,7 +361,8 @@ class Application implements App {
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
-      // Step-by-step mode is the opening with reduced motion: still hops and a Next button.
+      // Step-by-step mode is the guided intro with reduced motion: messages are static arrows, and a Next button
+      // advances.
       learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {

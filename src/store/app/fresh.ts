@@ -17,7 +17,10 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
   return { ...initialState({ ...saved, language }, reducedMotion), embedded };
 }
 
-/** `blank` is true if the map differs from the static first frame, so nothing shows until the run loads. */
+/**
+ * Returns a new run of a built-in scenario and its start time. `blank` is true if its map differs from the
+ * prerendered first frame, so that nothing is shown until the run loads.
+ */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;
   return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };

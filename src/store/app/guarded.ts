@@ -1,7 +1,6 @@
 /** Enforces locked links, whose recipients can play and compare the run but not change it. */
 import type { Actions } from '../state/state.ts';
 
-/** Actions that modify the current run. */
 export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'cut',
   'heal',
@@ -20,7 +19,6 @@ export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'setTraffic',
 ]);
 
-/** Wraps the actions so that those in `CHANGING` call `refuse` instead while `isLocked`. */
 export function withLockGuard(
   actions: Actions,
   isLocked: () => boolean,

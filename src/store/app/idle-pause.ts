@@ -1,4 +1,4 @@
-/** Pauses an idle page, so that background traffic does not drain the battery or exhaust the run. */
+/** Pauses an idle page, so that background traffic does not drain the battery or play the run to its maximum length. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from '../state/state.ts';
 import { CHANGING } from './guarded.ts';
@@ -13,7 +13,10 @@ const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
   'link',
 ]);
 
-/** Actions whose effect needs time to pass. Seeking or opening a panel leaves the page paused. */
+/**
+ * Actions that end an idle pause, because their effect shows only as time passes. Seeking or opening a panel
+ * leaves the page paused.
+ */
 const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'startAgain', 'setSpeed']);
 
 export class IdlePause {
@@ -26,14 +29,13 @@ export class IdlePause {
     this.store = store;
   }
 
-  /** Wraps the actions so that each user action resets the idle timer. */
   watch(actions: Actions): Actions {
     const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
       name,
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // A link has its own playing flag.
+        // An opened link decides for itself whether to play, so forget the idle pause.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },
@@ -44,7 +46,8 @@ export class IdlePause {
   tick(elapsedMs: number): void {
     const { playing, openingStep, lesson, led } = this.store.getState();
     if (this.paused && playing) this.resume();
-    // The opening and lessons stop by themselves, and a presenter may talk for longer than this.
+    // Never idle-pause the guided intro or a lesson, which stop by themselves, or presenter view, where someone
+    // may be talking.
     const unattended = playing && openingStep === null && lesson === null && !led;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;

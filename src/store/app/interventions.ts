@@ -41,7 +41,6 @@ export class InterventionController {
     this.parts.store.setState(state);
   }
 
-  /** Drops the pending intervention when another run is loaded. */
   forget(): void {
     this.pending = null;
   }
@@ -75,7 +74,8 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // Playback was paused only by seeking back; resume it so that the replicas can reconnect.
+    // After a repair made at an earlier time, resume the playback that seeking back had paused, so that the
+    // replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -177,17 +177,18 @@ export class InterventionController {
     return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
   }
 
-  /** Notice parameter: whether a storm is active. Storms end by themselves and cannot be repaired. */
+  /** Notice parameter: whether a storm is making links lossy. A storm ends by itself and cannot be repaired. */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
-    // No undo behind the end card, which has no text for it, except in presenter mode.
+    // Ignore undo on the guided intro's closing screen, which cannot show what was undone, except in presenter
+    // view.
     if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });
-    // Queue the undo while busy, unless a new run is loading: that is cancelled at once.
+    // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
     else if (replays.busy && !session.leaving) replays.later(() => this.undo());
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
   };

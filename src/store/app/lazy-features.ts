@@ -1,6 +1,6 @@
 /**
- * Features that free play needs but the opening does not: links, files, tuning and schema validation. Loaded on
- * first interaction, or immediately when a link is opened.
+ * Features that free play needs but the guided intro does not: links, files, settings and schema validation.
+ * Loaded on first interaction, or immediately when a link is opened.
  */
 import { LIMITS, resolveScenario } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
@@ -21,7 +21,6 @@ export { TimeMachine } from './time-machine.ts';
 export { offerOf, playbackStart, withLinkBranches } from '../persistence/sharing.ts';
 export { switched, tuned } from '../run/tuning.ts';
 
-/** True if the run is valid and within the limits. */
 export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
 }

@@ -1,4 +1,4 @@
-/** A module that the opening does not need, loaded once on first use or first interaction. */
+/** A module that the guided intro does not need, loaded once on first use or first interaction. */
 export interface LazyModule<T> {
   /** The module, or null if it is not loaded yet. */
   readonly now: () => T | null;

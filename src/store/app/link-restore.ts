@@ -1,4 +1,4 @@
-/** Tracks an opened link until its playhead is reached, then shows any notice about it. */
+/** Tracks an opened link until the run has been simulated up to the link's playhead, then shows any notice about it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { LinkContent } from '../../share/link.ts';
@@ -43,7 +43,10 @@ export class LinkRestore {
     this.store.setState({ sent: this.pending?.run ?? null });
   }
 
-  /** Prefers the browser's languages to the link's. Embeds pass none, so the author's language is used. */
+  /**
+   * Prefers the browser's languages to the link's. An embedded page passes no browser languages, so the link
+   * author's is used.
+   */
   applyLanguage(languages: readonly string[]): void {
     const language = preferredLanguage(languages) ?? this.pending?.link.language;
     if (language) this.store.setState({ language });
@@ -55,7 +58,6 @@ export class LinkRestore {
     store.setState({ sent: null, ...(play && { playing: true }) });
   }
 
-  /** Abandons the pending link when another run is requested. */
   forget(): void {
     this.pending = null;
     this.skipped.forget();
@@ -67,13 +69,14 @@ export class LinkRestore {
    */
   check(): void {
     const { store, session, pending } = this;
-    // While loading, the summary still describes the previous run.
+    // Check for skipped requests only when not loading, because until then the summary still describes the
+    // previous run.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
-    // Skip the comparison if the user seeked or changed the run meanwhile.
+    // Compare with the sender's run only if the user has not seeked or changed the run meanwhile.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);

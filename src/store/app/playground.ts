@@ -1,4 +1,3 @@
-/** Opens the playground, or switches between its maps. */
 import type { Run } from '../../engine/index.ts';
 import { currentMode } from '../run/main-service.ts';
 import type { App } from '../state/app.ts';
@@ -6,13 +5,19 @@ import { playgroundOf } from '../state/destinations.ts';
 import type { Playground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
-/** Settings that carry over between maps. N, R and W do not, because the replica counts differ. */
+/**
+ * Settings that carry over when the user switches to another playground map. N, R and W do not, because the
+ * replica counts differ.
+ */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
   settings: state.run.settings.filter(({ path }) => /^crowd\.(?:size|balance)$/.test(path)),
 });
 
-/** Returns the function that opens the playground, to be called once the link code has loaded. */
+/**
+ * Returns the function that opens the free-play playground, to be called once the code that builds links has
+ * loaded.
+ */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,
   openStage: (scenario: string, carried?: Partial<Run>) => void,
@@ -21,7 +26,7 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A locked run does not count as a playground, whatever its map.
+    // A run from a read-only (locked) link does not count as a playground, whatever its map.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));

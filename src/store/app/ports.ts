@@ -1,4 +1,3 @@
-/** The app's dependencies on its environment. */
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Device } from '../compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
@@ -23,7 +22,6 @@ export interface AppPorts {
     readonly turn?: () => void;
   };
   readonly reducedMotion: boolean;
-  /** The browser's preferred languages, best first. */
   readonly languages?: readonly string[];
   /** True after a reload, when the URL holds the user's own run rather than a shared link. */
   readonly reloaded?: boolean;
@@ -33,7 +31,10 @@ export interface AppPorts {
   readonly panel?: State['panel'];
   /** A playground map named in the URL. Without a linked run, the page starts fresh on that map. */
   readonly playground?: Playground | null;
-  /** Device information. Without it, other modes are neither prefetched nor drawn. */
+  /**
+   * Information on the device's cores and battery. Without it, the run is not simulated in other modes in the
+   * background, or charted in them.
+   */
   readonly device?: Device;
   readonly workshop: LazyModule<LazyFeatures>;
 }

@@ -1,14 +1,12 @@
 import type { PreferenceActions, Preferences } from '../state/state.ts';
 
 interface ChoicePorts {
-  /** Updates preferences and saves them immediately. */
   readonly choose: (choice: Partial<Preferences>) => void;
-  /** Signals that the displayed text has changed language. */
+  /** Notifies the app that the displayed text has changed language. */
   readonly reread: () => void;
   readonly wishMotion: (reduced: boolean) => void;
 }
 
-/** Actions for user preferences, which are independent of the run. */
 export const preferenceActions = ({
   choose,
   reread,

@@ -1,4 +1,3 @@
-/** Replays the run with another mode, other settings or another seed, or restarts it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Mode } from '../../engine/index.ts';
 import type { RunChange, UndoStep, RunVersion } from '../state/changes.ts';
@@ -26,7 +25,7 @@ export interface ReplayPorts {
   readonly save: () => void;
 }
 
-/** Maximum undo depth for whole-run changes. Each entry holds a run. */
+/** Maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each entry holds a run. */
 const MOST_CHANGES = 200;
 
 export class Replays {
@@ -50,12 +49,14 @@ export class Replays {
     return this.ports.session.busy || this.ports.beside()?.trying === true;
   }
 
-  /** Queues a change until the work in flight has finished. */
   later(change: () => void): void {
     this.waiting.push(change);
   }
 
-  /** Runs `then` once the lazy features are loaded, unless the run was replaced or the opening is playing. */
+  /**
+   * Runs `then` once the lazy features are loaded, unless the run was replaced meanwhile or the guided intro is
+   * playing.
+   */
   soon(then: (features: LazyFeatures) => void): void {
     const { runs } = this;
     this.ports.withWorkshop((features) => {
@@ -63,7 +64,6 @@ export class Replays {
     });
   }
 
-  /** Applies the next queued change if idle, and advances prefetching. */
   tick(elapsedMs: number): void {
     if (!this.busy) this.waiting.shift()?.();
     this.prefetch ??= this.ports.prefetch();
@@ -74,7 +74,6 @@ export class Replays {
     this.prefetch?.close();
   }
 
-  /** Drops queued changes when the run is replaced. */
   forget(): void {
     this.waiting = [];
     this.runs += 1;
@@ -107,7 +106,8 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Save now only if still loading; a prefetched run is saved after it is painted.
+    // Save now only if the new run is still loading. A prefetched run is ready at once, and is saved after
+    // painting so as not to delay that.
     if (this.busy) this.ports.save();
   }
 
@@ -138,7 +138,10 @@ export class Replays {
     return { run, parked, playhead, frontier, undone: checkpoint?.undone ?? [] };
   }
 
-  /** Changes settings. Waits for an in-flight intervention but not for a replay, since changes can come faster. */
+  /**
+   * Changes settings. Waits for an in-flight intervention, but not for a running replay, since the user can change
+   * settings faster than replays finish.
+   */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;
     if (director.playing) return;
@@ -212,7 +215,7 @@ export class Replays {
     // Any notice about an intervention no longer applies.
     store.setState({ notice: null });
     if (lock !== 'none') {
-      // A locked run keeps its interventions and is just played again.
+      // A run from a read-only (locked) link keeps its interventions and is just played again.
       session.seek(CURTAIN);
       store.setState({ playing: true });
       return;

@@ -11,7 +11,6 @@ export class SkippedRequests {
     this.store = store;
   }
 
-  /** Starts tracking after a file or link is opened. */
   expect(): void {
     this.reported = 0;
   }
@@ -28,7 +27,6 @@ export class SkippedRequests {
     // The count drops after seeking back or switching runs.
     this.reported = Math.min(this.reported, count);
     if (!skipped || count === this.reported || lesson) return;
-    // Do not replace an unrelated notice.
     if (notice && notice.key !== 'skipped') return;
     this.reported = count;
     this.store.setState({ notice: { key: 'skipped', parameters: skipped } });

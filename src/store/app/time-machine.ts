@@ -1,6 +1,6 @@
 /**
- * Timeline navigation: timeline marks, stepping, and opening, naming and comparing branches. Viewing never changes
- * the run. Lazy-loaded.
+ * Timeline navigation: activity counts along the timeline, stepping between events, and opening, naming and
+ * comparing branches. Viewing never changes the run. Lazy-loaded.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart, isSameExceptInterventions } from '../../engine/index.ts';
@@ -23,7 +23,10 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated time between comparisons while playing, scaled down in slow motion to half a real second. */
+/**
+ * Simulated time between updates of a branch comparison while playing. Shorter in slow motion, so that it stays
+ * half a real second.
+ */
 const WHILE_PLAYING: Micros = 500_000;
 
 /** Requests that must wait for an in-flight intervention, because they depend on its result. */
@@ -43,11 +46,14 @@ interface Parts {
 
 export class TimeMachine {
   private readonly parts: Parts;
-  /** Queue of step requests. The first is in flight. */
+  /** Queue of requests to step to the next or previous event. The first is in flight. */
   private steps: (TimelineRequest & { kind: 'step' })[] = [];
-  /** Id of the latest step request, used to ignore replies to cancelled ones. */
+  /** Id of the latest request to step to another event, used to ignore replies to cancelled ones. */
   private asked = 0;
-  /** The active request for timeline marks. `marked` is how far they are known; Infinity while requested. */
+  /**
+   * The active request for the activity counts drawn on the timeline. `marked` is the time up to which they are
+   * known; Infinity while a reply is awaited.
+   */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
   private readonly wanted = new WantedReadings();
@@ -63,14 +69,15 @@ export class TimeMachine {
       if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
       this.mark(now);
       this.count(now);
-      // A "no further step" result holds only for the playhead where it was computed.
+      // A result of "no further event to step to" holds only for the playhead at which it was computed.
       const moved = now.playhead !== before.playhead;
-      // Seeking or resuming playback cancels pending steps.
+      // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // End the comparison when its panel closes, except for the share panel, which returns to it.
+      // End the branch comparison when the user leaves the timeline panel, unless they go to the share panel,
+      // which leads back to it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });
@@ -79,7 +86,8 @@ export class TimeMachine {
 
   go(trip: TimelineRequest): void {
     const { session, replays } = this.parts;
-    // Wait for the in-flight intervention, or it, its branch or this step would be lost.
+    // Wait for the in-flight intervention; otherwise the intervention, the branch it creates or this request would
+    // be lost.
     if (session.intervening && WAITS_FOR_INTERVENTION.has(trip.kind)) {
       replays.later(() => this.go(trip));
       return;
@@ -131,7 +139,10 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /** What was found is of the run before. Readings of the same system stay until they are measured anew. */
+  /**
+   * Drops the previous run's results. If the case study is the same, its metric values stay on screen until they
+   * are measured again.
+   */
   private forget(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
@@ -164,7 +175,10 @@ export class TimeMachine {
     }
   }
 
-  /** Refreshes timeline marks: about once a second while playing, immediately when paused. */
+  /**
+   * Refreshes the activity counts drawn on the timeline: about once a second while playing, immediately when
+   * paused.
+   */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
     // Skip while a run is loading, so that repeated requests do not delay its first frame.
@@ -198,7 +212,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // An intervention applies at the displayed time, so do not step away from it.
+    // An in-flight intervention applies at the displayed time, so cancel any stepping away from that time.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -259,7 +273,7 @@ export class TimeMachine {
    */
   private shift(intervention: Intervention, by: Micros): void {
     const { run, parked } = this.state;
-    // An earlier intervention may have discarded this one.
+    // Do nothing if the intervention is gone: a new one made at an earlier time discards those after it.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.parts;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };

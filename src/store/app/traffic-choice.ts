@@ -1,4 +1,3 @@
-/** Initial and user-selected traffic levels for the playground. */
 import type { Run } from '../../engine/index.ts';
 import { readTrafficOff, writeTraffic } from '../persistence/saved.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
@@ -9,7 +8,7 @@ import type { TrafficLevel } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 import type { Replays } from './replays.ts';
 
-/** A fresh run of a built-in scenario, with light traffic unless that was switched off in this tab. */
+/** A fresh run of a built-in scenario, with light background traffic unless the user switched that off in this tab. */
 export function playgroundRun(scenario: string, tab: Storage): Run {
   const run = blankRun(scenario, OPENING_SEED);
   return readTrafficOff(tab) ? run : withLightTraffic(run);

@@ -1,4 +1,3 @@
-/** Two-way sync between the current page and the browser's URL and history. */
 import type { App } from '../state/app.ts';
 import { PAGES, PLAYGROUNDS, isPage, pageIn } from '../state/destinations.ts';
 import type { PagePanel } from '../state/destinations.ts';
@@ -47,7 +46,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   let restoring = false;
   store.subscribe(({ panel, embedded }, before) => {
     if (restoring || embedded || panel === before.panel) return;
-    // Panels that are not pages open as overlays and leave the URL unchanged.
+    // Only full-page panels change the URL; the others open as overlays.
     if (panel !== null && !isPage(panel)) return;
     if (panel !== pageIn(location.search)) visitPage(urlOf(panel));
   });

@@ -1,4 +1,3 @@
-/** The runs that would result from selecting each other mode. */
 import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/index.ts';
 import type { Mode, Run, Scenario } from '../../engine/index.ts';
 import { focusOf, withFocus } from '../run/focus.ts';
@@ -14,7 +13,7 @@ export interface Alternative {
 
 /** The current run, plus the other state that affects the result of a mode change. */
 export interface AlternativesOrigin extends Switched {
-  /** The user's focus, or null to use the scenario's default. */
+  /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly shown: Scenario['shown'] | null;
   /** The mode in force after a mid-run switch, or null if there was none. */
   readonly switchedTo: Mode | null;
@@ -35,7 +34,10 @@ function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /** The other modes, comparison mode first. Empty on a system page, which has no mode toggle. */
+  /**
+   * The other modes, starting with the one that the dashboard charts for comparison. Empty for a case study, which
+   * has no mode toggle.
+   */
   private readonly modes: readonly Mode[];
   private readonly known = new Map<number, Alternative | null>();
 
@@ -63,7 +65,10 @@ export class Alternatives {
     return this;
   }
 
-  /** Rank 0 is AP if the current mode is CP, and CP otherwise. Returns null if the system cannot run in that mode. */
+  /**
+   * The run in the `rank`-th other mode. Rank 0 is AP if the current mode is CP, and CP otherwise. Null if the
+   * scenario cannot run in that mode.
+   */
   at(rank: number): Alternative | null {
     if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
     return this.known.get(rank) ?? null;

@@ -52,7 +52,6 @@ function ownOf(state: State): Own {
 }
 
 export interface ComparisonRunPorts {
-  /** The main application. */
   readonly page: App;
   readonly openChannel: OpenChannel;
   readonly playhead: () => Micros;
@@ -74,7 +73,6 @@ export class ComparisonRun implements App {
   private seekMs = 0;
   /** True if the run crashed. It then does nothing until it is replaced. */
   failed = false;
-  /** Callback for the result of the pending intervention. */
   private answer: ((checkpoint: RunCheckpoint | null) => void) | null = null;
 
   constructor(ports: ComparisonRunPorts, { run, parked }: Switched) {
@@ -102,7 +100,7 @@ export class ComparisonRun implements App {
         this.view.frames.notify(frame);
         this.measure();
       },
-      // Only the main run is queried about its history and branches.
+      // Handle only metric values: queries about history and branches go only to the main run.
       onFound: (found) => {
         if (found.kind !== 'readings') return;
         this.measured = { readings: found.values, cases: found.cases };
@@ -118,7 +116,7 @@ export class ComparisonRun implements App {
     this.view.client.load(this.checkpointOf(run));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // Panel data arrives with frames, so request the current frame again.
+      // A panel's data arrives with frames, so request the current frame again to fill the newly opened panel.
       this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
       this.view.settledAt = -1;
       this.store.setState({ feed: null, inside: null });
@@ -165,7 +163,6 @@ export class ComparisonRun implements App {
     }
   }
 
-  /** Initial state with the correct scenario and mode; results are still to be simulated. */
   private initialState(run: Run): Partial<State> {
     const { ports } = this;
     const { scenario } = ports.page.store.getState();
@@ -195,11 +192,11 @@ export class ComparisonRun implements App {
     else this.view.client.revise('repair-all', playhead);
   }
 
-  /** The worker was replaced, so replay up to the playhead. */
   private onWorkerReplaced(): void {
     this.shownAt = -1;
     this.answer = null;
-    // The checkpoint lacks any change that the old worker had not acknowledged, so reload the run.
+    // The new worker starts from the last checkpoint, which lacks any change that the old worker had not
+    // acknowledged. If so, reload the run.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
       this.view.client.load(this.checkpointOf(this.run));
@@ -217,7 +214,6 @@ export class ComparisonRun implements App {
     if (!this.behind) this.measure();
   }
 
-  /** Asks for the wanted readings at the moment that is shown, if they are due. */
   private measure(): void {
     const study = this.wanted.due({ ...this.ports.page.store.getState(), playhead: this.shownAt });
     if (study) this.view.client.study(study);
@@ -228,7 +224,8 @@ export class ComparisonRun implements App {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // True unless the user is viewing an earlier moment and has not yet returned.
+    // True unless the user has jumped back to an earlier moment and the playhead has not yet returned to where it
+    // was.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';
@@ -251,7 +248,6 @@ export class ComparisonRun implements App {
     return { run, playhead, frontier: playhead, branches: [], undone: [] };
   }
 
-  /** Marks the shown frame as stale after the run was replaced or changed. */
   private invalidate(): void {
     this.shownAt = -1;
     this.wanted.forget();

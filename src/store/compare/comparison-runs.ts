@@ -22,14 +22,16 @@ export interface ComparisonRunsPorts {
   readonly playhead: () => Micros;
   /** Applies interventions made in a compared run to the main run. */
   readonly adopt: (interventions: Run['interventions'], playhead: Micros) => void;
-  /** True if the run is valid and can be simulated. */
   readonly runs: (run: Run) => boolean;
 }
 
 const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
-/** Combines two outlooks so that auto speed follows the run with the most to show. */
+/**
+ * Combines two runs' previews of upcoming events (`Outlook`), so that automatic speed follows the run with the
+ * most to show.
+ */
 export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
@@ -72,7 +74,6 @@ export class ComparisonRuns {
     this.publishRuns();
   }
 
-  /** Constraints that the compared runs put on the playhead. */
   limits(): Partial<Limits> {
     return {
       behind: this.compared.some((compared) => compared.behind),
@@ -90,8 +91,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Space-separated 1-based numbers of the runs in which the client is still waiting, which blocks a new request
-   * in all of them. Ignores crashed runs. Empty if nothing is compared.
+   * Lists the side-by-side runs in which this client still waits for a reply, as space-separated 1-based numbers.
+   * Any such run blocks a new request in all of them. Ignores crashed runs. Empty if nothing is compared.
    */
   waits(client: string): string {
     if (this.compared.length === 0) return '';
@@ -104,7 +105,6 @@ export class ComparisonRuns {
     return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
   }
 
-  /** True while an intervention is being tried on a compared run. */
   get trying(): boolean {
     return this.compared.some((compared) => compared.asked);
   }
@@ -210,7 +210,7 @@ export class ComparisonRuns {
     };
     return {
       ...actions,
-      // A locked shared link still allows choosing the modes to compare, but not tuning settings.
+      // Even a read-only (locked) link allows choosing the modes to compare, though not changing settings.
       setMode: (mode) => {
         const { run, parked, scenario } = compared.store.getState();
         change(switched(run, mode, parked, scenario.shown));

@@ -10,7 +10,6 @@ export interface Device {
   readonly getBattery?: () => Promise<Battery>;
 }
 
-/** Battery status, which the browser updates live. */
 interface Battery {
   readonly charging: boolean;
   /** Charge level from 0 to 1. */
@@ -19,7 +18,10 @@ interface Battery {
 
 /** Default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** Between a normal frame (17 ms) and a power-saving or overloaded one (33 ms). */
+/**
+ * Frame time above which the device counts as strained: between a normal frame (17 ms) and a power-saving or
+ * overloaded one (33 ms).
+ */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
@@ -40,7 +42,10 @@ const NEEDS = [
 export class PowerBudget {
   private readonly device: Device;
   private battery: Battery | null = null;
-  /** Average frame time. Starts as slow, which gives the battery query time to finish. */
+  /**
+   * Average frame time. It starts as slow, so that no background run begins before the battery query has had time
+   * to finish.
+   */
   private frameMs = 2 * SLOW_FRAME_MS;
 
   constructor(device: Device) {
@@ -48,7 +53,6 @@ export class PowerBudget {
     void this.askBattery();
   }
 
-  /** Records the time since the previous animation frame. */
   frame(elapsedMs: number): void {
     this.frameMs += (elapsedMs - this.frameMs) * WEIGHT;
   }
@@ -68,7 +72,7 @@ export class PowerBudget {
     return isLow || device.connection?.saveData === true;
   }
 
-  /** True while frames are slow. Background runs that are not drawn pause meanwhile. */
+  /** True while frames are slow. Background runs that the dashboard does not chart are paused meanwhile. */
   get strained(): boolean {
     return this.frameMs > SLOW_FRAME_MS;
   }

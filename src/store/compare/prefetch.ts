@@ -1,7 +1,7 @@
 /**
- * Simulates the current run under the other modes ahead of time, each in its own worker. The first also feeds the
- * dashboard's dashed line (`State.otherMode`). Selecting a mode swaps its client with the current one, so the
- * previous mode becomes the prefetched one.
+ * Simulates the current run under the other consistency modes ahead of time, each in its own worker. The first
+ * also feeds the other mode's line on the dashboard's charts (`State.otherMode`). Selecting a mode swaps its
+ * worker with the current one, so the previous mode becomes a prefetched one.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { SECOND } from '../../engine/internal.ts';
@@ -17,24 +17,33 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** Runs that replay faster than this are not prefetched, unless the dashboard draws them. */
+/** Runs that replay faster than this are not prefetched, unless the dashboard charts them. */
 const WORTH_MS = 200;
 /** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
 const PART_OPERATIONS = 2500;
-/** Frames left free after a swap: one to draw the new run and one to rasterize it. */
+/**
+ * Animation frames kept free of other work after switching to a prefetched run: one to draw it and one to
+ * rasterize it.
+ */
 const PAINT_FRAMES = 2;
 /** Delay before retrying a run whose code failed to download. */
 const RETRY_MS = 10_000;
 
-/** Prefetch only for a single healthy run; compared runs need the CPU cores themselves. */
+/**
+ * Prefetch only outside the guided intro, for a single run that has not failed. Side-by-side runs need the CPU
+ * cores themselves.
+ */
 const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
   openingStep === null && comparedRuns.length === 0 && trouble === null;
 
-/** Hide the other mode during a lesson, where it would reveal the answer to a prediction. */
+/** Do not chart the other mode during a lesson, where it would reveal the answer to a prediction question. */
 const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
 
-/** Whether the user is likely to change mode. When embedded, only after their first change. */
+/**
+ * Whether the user is likely to switch consistency mode. On an embedded page, only after they have changed the run
+ * once.
+ */
 const mayChoose = (state: State): boolean =>
   state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
 
@@ -45,7 +54,7 @@ export class ModePrefetcher {
   private readonly budget: PowerBudget;
   private runs: PrefetchedRun[] = [];
   private alternatives: Alternatives | null = null;
-  /** Recently failed alternatives, with the time left until each is retried. */
+  /** Prefetched runs that failed recently, with the time left until each is retried. */
   private failed: { readonly run: Run; retryMs: number }[] = [];
   private paintFrames = 0;
   private playhead = 0;
@@ -65,7 +74,10 @@ export class ModePrefetcher {
     store.subscribe(() => this.publish());
   }
 
-  /** Call once per animation frame. True if the frame is reserved for painting a swapped-in run. */
+  /**
+   * Call once per animation frame. True if the frame is reserved for painting a prefetched run that was just
+   * selected.
+   */
   paints(): boolean {
     return this.paintFrames-- > 0;
   }
@@ -90,13 +102,17 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run is loading, `slice` still describes the previous one.
+    // While a new run is loading, the summary (`slice`) still describes the previous run, so ignore its mode
+    // switch.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
   }
 
-  /** Assigns a worker to each alternative that the device can afford and advances it towards the playhead. */
+  /**
+   * Assigns a worker to each other mode that the device can afford to simulate, and advances it towards the
+   * playhead.
+   */
   private work(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
@@ -160,14 +176,18 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // Not prefetched, but the outgoing run becomes the dashed line, so swapping saves replaying it.
+    // The new run is not prefetched, but swap workers anyway if the outgoing run will be charted as the other
+    // mode: it then needs no replay.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
 
-  /** Swaps in a prefetching client for this checkpoint. Returns false if none is suitable. */
+  /**
+   * Makes the worker that prefetched this checkpoint's run the on-screen one. Returns false if no worker is
+   * suitable.
+   */
   private swap(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;

@@ -1,4 +1,3 @@
-/** An off-screen run that follows the playhead in its own worker. */
 import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { EngineClient } from '../../worker/client/client.ts';
@@ -9,7 +8,10 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
-/** Real-time interval for following a moving playhead. A worker sends five summaries per second. */
+/**
+ * Real-time interval at which a prefetched run catches up with a moving playhead. Matches the five summaries per
+ * second that a worker sends.
+ */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
@@ -20,7 +22,7 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died` means the worker was replaced and restarts. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being followed. Null before `follow`, and just after a swap. */
+  /** The run being prefetched. Null before `follow`, and just after this worker was swapped with the on-screen one. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
@@ -120,7 +122,10 @@ export class PrefetchedRun {
       : null;
   }
 
-  /** After a swap, takes over the client that was on screen, with its last summary. */
+  /**
+   * Takes over the worker client that was on screen before a switch to a prefetched run, along with its last
+   * summary.
+   */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

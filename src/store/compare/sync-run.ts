@@ -17,7 +17,6 @@ const valueOf = (settings: Settings, path: string): unknown =>
 /** Compares by value, because a run returned by the worker is a new object. */
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
-/** Applies the main run's changes of shared settings to `own`. */
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
   const paths = new Set(
     [...before, ...now]
@@ -55,7 +54,6 @@ export function syncInterventions(
   return [...retained, ...without(made, retained)].sort((a, b) => a.at - b.at);
 }
 
-/** The compared run `own` after the main run changed from `before` to `now`. */
 export function syncComparedRun(own: Run, before: Run, now: Run): Run {
   return {
     ...own,

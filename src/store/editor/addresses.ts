@@ -7,7 +7,6 @@ export function keepersOf({ services }: Scenario, id: string, key: string): read
   return keep.some((bank) => key.startsWith(`${bank}:`)) ? keep : [id];
 }
 
-/** Renames payees in workloads and in the timeline. */
 export function withPayees(draft: Scenario, now: (payee: string) => string): Scenario {
   const clients = draft.clients.map((client) => {
     const { workload } = client;
@@ -24,7 +23,6 @@ export function withPayees(draft: Scenario, now: (payee: string) => string): Sce
   return { ...draft, clients, timeline };
 }
 
-/** Renames a bank in the payment switch's per-bank limits. */
 export function limitsNaming(
   services: Scenario['services'],
   from: string,

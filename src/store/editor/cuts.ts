@@ -1,4 +1,3 @@
-/** Keeps the side names of a draft's named cuts in sync as hosts and links change. */
 import { sidesOf } from '../../engine/index.ts';
 import type { NamedCut, Scenario } from '../../engine/index.ts';
 

@@ -1,7 +1,3 @@
-/**
- * Opens, validates, saves and shares the editor's draft scenario. Validation is the engine's, the same as for a
- * file. Lazy-loaded with the editor.
- */
 import {
   BUILT_IN,
   LIMITS,
@@ -42,7 +38,10 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The fields of its system that lose an item, because that names something which the draft no longer has. */
+/**
+ * The fields of the draft's embedded case study that lose an item, because that item refers to something no longer
+ * in the draft.
+ */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -50,7 +49,6 @@ export function builtInDraft(name: string): Scenario | null {
   return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
 }
 
-/** Errors that prevent the draft from running. */
 export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
 
 /** Warnings about implausible values. Empty while the draft has errors. */
@@ -131,11 +129,11 @@ export const citiesDraft = (): Scenario =>
 /** Client names for sites that have no client in the built-in scenario. */
 const PEOPLE = ['asha', 'ravi', 'meera'];
 
-/** A fully connected draft with a host and a phone at each of these sites of a built-in scenario. */
+/** A fully connected draft with a host and a user-driven client at each of these sites of a built-in scenario. */
 function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
   const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
   const { raft } = services['main']!;
-  // Drop the crowd's placement, which names the built-in scenario's hosts.
+  // Drop the background clients' placement, which names the built-in scenario's hosts.
   const { at: _, ...emptyCrowd } = crowd!;
   const phone = (id: string, site: string) => ({
     id,
@@ -167,7 +165,6 @@ function joinedDraft(name: string, source: string, places: readonly string[]): S
       const there = clients.find((client) => client.site === site);
       return phone(there?.id ?? PEOPLE[i] ?? `phone-${i}`, site);
     }),
-    // The crowd starts empty, and the user can enlarge it.
     crowd: emptyCrowd,
     cuts: [],
     timeline: [],
@@ -178,12 +175,10 @@ function joinedDraft(name: string, source: string, places: readonly string[]): S
     (draft, [a, b]) => ({ ...draft, fibres: [...draft.fibres, defaultLink(draft, a, b)] }),
     empty,
   );
-  // Add a named cut that isolates each site. Two sites need only one.
   return places.slice(places.length === 2 ? 1 : 0).reduce((draft) => {
     const cut = newCut(draft);
     return cut ? { ...draft, cuts: [...draft.cuts, cut] } : draft;
   }, joined);
 }
 
-/** The run that this draft would produce if opened as a file. */
 export const runOfDraft = (draft: Scenario): Run => firstRun(draft);

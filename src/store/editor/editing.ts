@@ -17,7 +17,6 @@ import { draftFromRun, problemsOf, smallDraft } from './draft.ts';
 
 const UNDO_MAX = 200;
 
-/** Number of removed items per scenario list. */
 export type RemovedCounts = Partial<Record<Listed, number>>;
 
 export interface Editing extends DraftRevision, Unfolded {
@@ -46,11 +45,13 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly rename: (thing: DraftEntity, to: string) => void;
   readonly undo: () => void;
   readonly redo: () => void;
-  /** Marks the draft as run, so that later changes to the running scenario supersede it. */
+  /**
+   * Records that the draft has been run, so that the editor treats it as unedited and later replaces it with the
+   * current run.
+   */
   readonly run: () => void;
 }
 
-/** All validation errors of the draft, including invalid names. */
 export const editorProblems = ({ draft, strays }: DraftRevision): readonly Problem[] => [
   ...problemsOf(draft),
   ...strays.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
@@ -58,11 +59,9 @@ export const editorProblems = ({ draft, strays }: DraftRevision): readonly Probl
 
 const pageOf = ({ draft, strays }: DraftRevision): DraftRevision => ({ draft, strays });
 
-/** Updates cut sides and strategy paths to match the edited draft. */
 const syncReferences = (before: Scenario, after: Scenario): Scenario =>
   syncStrategyIndexes(before, syncCutSides(before, after));
 
-/** Counts the dependent items that were removed along with `item`. */
 function countRemoved(item: string, before: Scenario, after: Scenario): RemovedCounts {
   const gone = LISTED.map((list) => {
     const own = item.startsWith(`${list}.`) ? 1 : 0;
@@ -71,7 +70,6 @@ function countRemoved(item: string, before: Scenario, after: Scenario): RemovedC
   return Object.fromEntries(gone.filter(([, n]) => n > 0));
 }
 
-/** Makes `page` the current revision, after an edit, undo or redo. */
 const withRevision = (now: Editing, page: DraftRevision, field: string | null = null): Editing => ({
   ...now,
   ...page,
@@ -137,7 +135,7 @@ function createEditor(
       foldItems();
     },
     rename: (thing, text) => {
-      // Expanded sections are keyed by service name, so expand the new name.
+      // Expanded sections are keyed by service name, so keep a renamed service's section open under its new name.
       if (thing.what === 'service') opens.unfold(`services.${text}`, true);
       store.setState((now) => commit(now, null, renamed(pageOf(now), thing, text)));
     },

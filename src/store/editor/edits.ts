@@ -1,4 +1,4 @@
-/** Immutable edits of a draft. Renames update all references and removals cascade, so no reference dangles. */
+/** Draft edits are immutable. Renames update all references and removals cascade, so no reference dangles. */
 import { withRenamedInSystem } from '../../engine/internal.ts';
 import { parseSetPath, setPath } from '../../engine/index.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
@@ -20,7 +20,6 @@ export function withValue<T>(root: T, path: Path, value: unknown): T {
   return copy as T;
 }
 
-/** The scenario list that holds each kind of named entity. */
 export const LISTS = {
   site: 'sites',
   fibre: 'fibres',
@@ -30,7 +29,6 @@ export const LISTS = {
 } as const;
 export type EntityKind = keyof typeof LISTS;
 
-/** Renames an entity and all references to it. */
 export function renameEntity(
   draft: Scenario,
   what: EntityKind,
@@ -43,7 +41,6 @@ export function renameEntity(
   return referring(next, what, (id) => (id === from ? to : id));
 }
 
-/** Removes an entity and everything that depends on it. */
 export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
   const list = LISTS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
@@ -180,7 +177,6 @@ interface Renames {
   readonly client?: Rename;
 }
 
-/** Renames references in the timeline and drops entries whose target was removed. */
 function renameInTimeline({ timeline }: Scenario, renames: Renames): Intervention[] {
   return timeline.flatMap((entry) => renameInIntervention(entry, renames));
 }

@@ -1,4 +1,3 @@
-/** Converts between latency distributions in the editor. */
 import { LIMITS, typicalOf } from '../../engine/index.ts';
 import type { LatencySpec, Micros } from '../../engine/index.ts';
 
@@ -37,7 +36,6 @@ export function latencyAs(kind: LatencySpec['kind'], from: LatencySpec): Latency
     case 'pareto':
       return { kind, scale: delay(median * PER_MEDIAN.pareto), alpha: 3 };
     case 'mixture': {
-      // 90% the previous latency, 10% ten times its median.
       const usual: LatencySpec = sound ? from : { kind: 'constant', micros: median };
       const parts = [
         { weight: 9, of: usual },

@@ -1,4 +1,3 @@
-/** Lookup, validation and renaming of the names in a draft. */
 import { nameProblem } from '../../engine/index.ts';
 import type { Problem, Scenario } from '../../engine/index.ts';
 import { withRenamedInSystem } from '../../engine/internal.ts';
@@ -11,14 +10,12 @@ export type DraftEntity =
   | { readonly what: EntityKind | 'service'; readonly id: string }
   | { readonly what: 'wallet'; readonly id: string; readonly service: string };
 
-/** All names of the same kind as this entity. */
 function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
   if (entity.what === 'service') return Object.keys(draft.services);
   if (entity.what === 'wallet') return Object.keys(draft.services[entity.service]?.initial ?? {});
   return draft[LISTS[entity.what]].map(({ id }) => id);
 }
 
-/** Path of the form field that holds the entity's name. */
 export function namePath(draft: Scenario, entity: DraftEntity): string {
   if (entity.what === 'service') return `services.${entity.id}.id`;
   if (entity.what === 'wallet') return `services.${entity.service}.initial.${entity.id}.id`;
@@ -52,7 +49,6 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   };
 }
 
-/** Renames an entity and all references to it. */
 export function withName(draft: Scenario, entity: DraftEntity, to: string): Scenario {
   if (entity.what === 'site') return withPlaceName(draft, entity.id, to);
   if (entity.what === 'service')

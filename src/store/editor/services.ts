@@ -18,7 +18,6 @@ type DatatypeAction = Extract<
   { kind: 'act' }
 >;
 
-/** Makes every user of the service refer to a host and a wallet that still exist. */
 export function repairServiceReferences(draft: Scenario, id: string): Scenario {
   const service = draft.services[id];
   if (!service) return draft;
@@ -33,7 +32,6 @@ export function repairServiceReferences(draft: Scenario, id: string): Scenario {
     return 'client' in act && users.has(act.client) ? fittedAct(act, service) : [act];
   });
   const { shown, ...rest } = draft;
-  // Drop the focus if its key was removed.
   const keepsFocus = shown && (shown.service !== id || Object.hasOwn(service.initial, shown.key));
   const left = { ...rest, ...(keepsFocus && { shown }) };
   return { ...left, clients, timeline, ...fittedCrowd(draft, id, service) };
@@ -51,7 +49,10 @@ function fittedClient(client: ClientSettings, { hosts, initial }: ServiceSetting
   };
 }
 
-/** Restricts a workload to the remaining wallets, or to the first other one. Null if there is none. */
+/**
+ * Restricts a workload to those of its wallets that still exist, or else moves it to the service's first wallet.
+ * Null if the service has none.
+ */
 function fittedWorkload(
   { keys, weights, ...rest }: Workload,
   initial: ServiceSettings['initial'],
@@ -77,13 +78,11 @@ export const supportedRequests = (
   ),
 ];
 
-/** Actions specific to the key's data type, such as add and remove for a list. */
 export const datatypeActions = (
   service: ServiceSettings,
   key: string,
 ): readonly DraftActionForm[] => keyActForms(service, key);
 
-/** An action of this form with default field values. */
 export const blankAction = (
   { name, fields }: DraftActionForm,
   { initial }: ServiceSettings,
@@ -137,7 +136,6 @@ function fittedCrowd(
   return { crowd: left.length > 0 ? { ...rest, at: left } : rest };
 }
 
-/** Sets the hosts that run the service's replicas. */
 export function withHosts(draft: Scenario, id: string, hosts: readonly string[]): Scenario {
   const settings = draft.services[id];
   if (!settings) return draft;
@@ -154,7 +152,6 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
   return repairServiceReferences({ ...draft, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Renames a wallet and all references to it. */
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
   const keepers = keepersOf(draft, id, from);
   const paid = keepers.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
@@ -221,7 +218,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Renames a key in place. Order matters, because the UI shows the first service. */
+/** Renames a record's key without changing its position. Order matters, because the UI shows the first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),
@@ -250,7 +247,6 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
   };
 }
 
-/** Moves a client to another service. */
 export function withServiceOf(draft: Scenario, client: string, service: string): Scenario {
   const moved = draft.clients.map((each) => (each.id === client ? { ...each, service } : each));
   const serviceOf = new Map(moved.map((each) => [each.id, each.service]));

@@ -23,11 +23,13 @@ const NAMING: Readonly<Partial<Record<string, List>>> = {
   client: 'clients',
 };
 
-/** The last path segment that is not an array index. */
 const fieldOf = (steps: readonly string[]): string =>
   steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
-/** Maps each strategy setting to zero or more settings. An emptied strategy is removed, also from `promisedIn`. */
+/**
+ * Maps each strategy setting to zero or more settings. A strategy left empty is removed, also from the invariants'
+ * `promisedIn` lists.
+ */
 function withSettings(
   draft: Scenario,
   now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
@@ -59,7 +61,6 @@ function renamed(value: Setting['value'], rename: Rename): Setting['value'] | nu
   return left.length === 0 && value.length > 0 ? null : left;
 }
 
-/** Updates strategies after entities of `list` are renamed or removed. */
 export function renameInStrategies(draft: Scenario, list: List, rename: Rename): Scenario {
   return withSettings(draft, ({ path, value }) => {
     const steps = path.split('.');
@@ -73,7 +74,6 @@ export function renameInStrategies(draft: Scenario, list: List, rename: Rename):
   });
 }
 
-/** The longest of the data type prefixes that matches the key. */
 export const longestPrefix = (prefixes: readonly string[], key: string): string | undefined =>
   prefixes.filter((prefix) => key.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
 
@@ -89,7 +89,10 @@ export function renameKeyInStrategies(
     ...Object.keys(initial).filter((key) => key !== from),
     ...(to === null ? [] : [to]),
   ];
-  /** The prefixes that a setting now needs: the old one if any key still matches, plus the renamed key. */
+  /**
+   * The key prefixes that a strategy's setting must cover after the rename: its old prefix if any key still
+   * matches it, plus the key's new name.
+   */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
       const [list, id, field, prefix] = path.split('.');
@@ -97,7 +100,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // The key's new prefix group may already have the same setting.
+    // The setting need not be copied if the prefix that matches the key's new name already has it.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -181,7 +184,6 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
   return left && [String(now), ...left];
 }
 
-/** Updates array indexes in strategy paths after an edit. */
 export function syncStrategyIndexes(before: Scenario, after: Scenario): Scenario {
   const named = Object.values(after.strategies ?? {}).flat();
   if (!named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;

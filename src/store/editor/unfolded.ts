@@ -1,4 +1,3 @@
-/** Tracks which editor sections and items are expanded, by path. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../engine/index.ts';
 import { LISTS } from './edits.ts';
@@ -9,7 +8,7 @@ export interface Unfolded {
   readonly wanted: string | null;
 }
 
-/** The section of each top-level field that has no section of its own name. */
+/** For top-level scenario fields without an editor section of their own: the section that contains them. */
 const SECTIONS: Readonly<Record<string, string>> = {
   name: 'whole',
   duration: 'whole',
@@ -20,7 +19,6 @@ const SECTIONS: Readonly<Record<string, string>> = {
   crowd: 'clients',
 };
 
-/** The editor section that contains a path. */
 export function sectionOf(path: string): string {
   const [first = ''] = path.split('.');
   return Object.hasOwn(SECTIONS, first) ? SECTIONS[first]! : first;

@@ -1,6 +1,6 @@
 /**
- * Backs "Show it to me": a worker tries random runs with an injected bug until one violates a property. That run
- * opens just before the violation, plays up to it and pauses.
+ * Implements the "Show it to me" button: a worker tries random runs with an injected bug until one violates a
+ * property. That run opens just before the violation, plays up to it and pauses.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -18,7 +18,6 @@ export type { BugSearchResult } from '../../worker/batch/messages.ts';
 export interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */
   readonly mistake: InjectedBugName | null;
-  /** Number of runs tried so far. */
   readonly runs: number;
   /** True once a failing run is found and is being shrunk. */
   readonly broken: boolean;
@@ -103,7 +102,7 @@ export function createBugSearch(app: App, open: OpenTrial): BugSearch {
     try {
       close = open({ kind: 'hunt', mistake: bug, from }, onMessage, died);
     } catch {
-      // Workers are unavailable.
+      // The browser could not start a worker.
       died();
     }
   };
@@ -113,7 +112,6 @@ export function createBugSearch(app: App, open: OpenTrial): BugSearch {
 
 const searches = new WeakMap<App, BugSearch>();
 
-/** The app's single bug search, created on first use. */
 export function bugSearchOf(app: App, open = openTrial): BugSearch {
   let search = searches.get(app);
   if (!search) searches.set(app, (search = createBugSearch(app, open)));

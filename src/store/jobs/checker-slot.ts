@@ -31,7 +31,7 @@ export class CheckerSlot {
       this.line = line;
       return (question) => line.ask(question);
     } catch {
-      // Workers are unavailable.
+      // The browser could not start a worker.
       queueMicrotask(fail);
       return () => undefined;
     }

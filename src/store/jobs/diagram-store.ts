@@ -54,7 +54,6 @@ export interface DiagramStoreState extends DiagramSettings {
 
 export interface DiagramStore {
   readonly store: StoreApi<DiagramStoreState>;
-  /** Starts updating the diagram. Returns a function that stops it. */
   readonly open: () => () => void;
   readonly set: (settings: Partial<DiagramSettings>) => void;
   /** Restores the default settings, but keeps the selection. */
@@ -126,11 +125,13 @@ function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
   return lastScene(now) ?? playhead;
 }
 
-/** Maximum number of worker restarts. */
 const MOST_DEATHS = 3;
 /** Watchdog timeout. The worker reports progress many times a second, but building a diagram takes longer. */
 const SILENCE_MS = 10_000;
-/** Caps the pause between requests, since a slow first diagram does not predict the next. */
+/**
+ * Maximum pause between diagram requests. The pause grows with the last diagram's build time, but a slow first
+ * diagram does not predict the next.
+ */
 const REST_MAX_MS = 800;
 
 class DiagramRequester {
@@ -184,7 +185,6 @@ class DiagramRequester {
     return line;
   }
 
-  /** Replaces a worker that crashed or stopped responding. */
   private restartWorker(): void {
     clearTimeout(this.silence);
     this.deaths += 1;
@@ -210,7 +210,6 @@ class DiagramRequester {
     else this.resting = setTimeout(() => this.ask(), wait);
   }
 
-  /** Requests the current diagram, unless it is up to date or a request is in flight. */
   ask(): void {
     clearTimeout(this.resting);
     this.resting = undefined;
@@ -285,7 +284,7 @@ function createDiagramStore(
       const leave = app.store.subscribe((now, before) => {
         const isSame = now.scenario.shown === before.scenario.shown;
         if (!hasSameScenario(now.run, before.run) || !isSame) {
-          // The scenario or focus changed, so the old selection is invalid.
+          // The scenario or the displayed key changed, so the old selection is invalid.
           store.setState({ ...FRESH, woven: null });
         }
         if (now.playhead !== before.playhead || now.run !== before.run || !isSame) mine.follow();
@@ -329,7 +328,6 @@ export function focusDiagramOn(app: App, violation: FoundViolation | null): void
   set({ chosen: { kind: 'operation', id: blame }, end: time + AFTERWARDS, guests });
 }
 
-/** The app's single space-time diagram store, created on first use. */
 export function diagramStoreOf(
   app: App,
   openChannel = openDiagramWorker,

@@ -33,7 +33,6 @@ export interface HistoryCheckProgress {
 }
 
 export interface HistoryCheckState {
-  /** The file being checked or last checked, or null. */
   readonly file: File | null;
   /** Null when no check is running. */
   readonly progress: HistoryCheckProgress | null;
@@ -57,10 +56,8 @@ export interface HistoryCheck {
   readonly store: StoreApi<HistoryCheckState>;
   readonly check: (file: File) => void;
   readonly stop: () => void;
-  /** Discards the file and its results. */
   readonly putAway: () => void;
   readonly choose: (place: number | null) => void;
-  /** Rechecks the selected history against the given model. */
   readonly judgeAs: (model: RecordedModel) => void;
 }
 
@@ -126,7 +123,6 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       },
       (failure) => {
         store.setState({ progress: null, failure });
-        // Select the history automatically if it is the only one.
         const [only, ...others] = store.getState().histories;
         if (only && others.length === 0) choose(only.place);
       },
@@ -191,7 +187,10 @@ function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   return fits.find((each) => each === model) ?? null;
 }
 
-/** Replaces a history's result and updates the counts. Keeps `fits`, which only the first check computes. */
+/**
+ * Replaces a history's result and updates the counts. Keeps `fits` (the models that accept the history), which
+ * only the first check computes.
+ */
 function replaced(
   { histories, counts }: HistoryCheckState,
   again: JudgedHistory,
@@ -208,10 +207,9 @@ function replaced(
 
 const checks = new WeakMap<App, HistoryCheck>();
 
-/** Bytes read to detect a file's type. */
 const BEGINNING = 4096;
 
-/** What somebody let go over the page: a scenario, a system or a run is opened, anything else is checked. */
+/** Handles a file dropped on the page: opens a scenario, case study or run, and checks anything else as a history. */
 export async function openDroppedFile(app: App, file: File): Promise<void> {
   const beginning = /\.json[c5]?$/i.test(file.name)
     ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
@@ -225,7 +223,6 @@ export async function openDroppedFile(app: App, file: File): Promise<void> {
   app.actions.openPanel('histories');
 }
 
-/** The app's single history checker, created on first use. */
 export function historyCheckOf(app: App, open = openJudge): HistoryCheck {
   let judge = checks.get(app);
   if (!judge) checks.set(app, (judge = createHistoryCheck(open)));

@@ -12,7 +12,6 @@ import { openTrial } from '../../worker/batch/client.ts';
 import type { OpenTrial } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
 
-/** Experiment id of the user's own system. */
 export const CUSTOM_EXPERIMENT = 'own';
 
 export interface ExperimentProgress {
@@ -75,7 +74,7 @@ export function createLaboratory(open: OpenTrial): Laboratory {
         end();
       };
     } catch {
-      // Workers are unavailable.
+      // The browser could not start a worker.
       died();
     }
   };
@@ -94,7 +93,6 @@ export function fitting(
 
 const laboratories = new WeakMap<App, Laboratory>();
 
-/** The app's single laboratory, created on first use. */
 export function laboratoryOf(app: App, open = openTrial): Laboratory {
   let laboratory = laboratories.get(app);
   if (!laboratory) laboratories.set(app, (laboratory = createLaboratory(open)));

@@ -22,7 +22,10 @@ const PACE = 2;
 const BEFORE: Micros = 4_000_000;
 const LASTS: Micros = 16_000_000;
 
-/** Starts a preview and returns a function that stops it. `still` shows one frame after the fault. */
+/**
+ * Starts a preview and returns a function that stops it. If `still`, shows a single frame from after the fault
+ * instead of animating.
+ */
 export function preview(
   system: SystemRecord,
   still: boolean,

@@ -41,7 +41,7 @@ function checkInputs(app: App): CheckInputs {
   const { slice, scenario } = state;
   const { operations, time: now, cuts, faults } = slice;
   const replicas = app.frame()?.replicas ?? [];
-  // Only the focused service can have switched mode.
+  // Only the service being displayed can have switched mode.
   const { id: main } = mainServiceOf(scenario);
   const mode = (id: string): Mode =>
     id === main ? currentMode(state) : scenario.services[id]!.mode;

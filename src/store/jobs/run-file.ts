@@ -1,4 +1,3 @@
-/** Exports the current run's client history, up to the playhead, as a file. */
 import type { OperationRecord } from '../../engine/index.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';

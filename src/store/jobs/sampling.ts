@@ -1,4 +1,4 @@
-/** Measures a list of runs in the batch worker. It can be stopped, and goes on with the runs that are left. */
+/** Measures a list of runs in the batch worker. After a stop, it resumes with the remaining runs. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { openTrial } from '../../worker/batch/client.ts';
@@ -7,7 +7,7 @@ import type { Sample, Sampled } from '../../worker/batch/messages.ts';
 export type { Sample, Sampled };
 
 export interface SamplingState {
-  /** Of the first runs, in their order. */
+  /** Results of the runs measured so far, in sample order. */
   readonly results: readonly Sampled[];
   readonly status: 'stopped' | 'running' | 'done' | 'failed';
 }

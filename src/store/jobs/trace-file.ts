@@ -1,4 +1,3 @@
-/** Exports the current run as a trace file for visualization tools. */
 import type { Micros } from '../../engine/index.ts';
 import { openDiagramWorker } from '../../worker/space-time/client.ts';
 import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/client.ts';
@@ -6,8 +5,8 @@ import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.t
 import type { App } from '../state/app.ts';
 
 /**
- * Exports up to the playhead; ShiViz logs start at `from`. `names` maps client and host ids to display names.
- * Rejects if the run cannot be replayed.
+ * Exports a trace of the run up to the playhead; a ShiViz log starts at `from`. `names` maps client and host ids
+ * to display names. Rejects if the run cannot be replayed.
  */
 export async function traceFile(
   app: App,

@@ -1,4 +1,3 @@
-/** Which built-in lessons were finished on this device. */
 import type { Lesson } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';
 import type { LessonProgress } from './progress.ts';
@@ -16,7 +15,10 @@ export class Finished {
     this.storage = storage;
   }
 
-  /** Call after each step; marks the lesson finished on its last. Talks skip steps, so they never count. */
+  /**
+   * Call after each lesson step; marks the lesson finished on its last step. A teacher's presentation (`talk`)
+   * skips steps, so it never counts.
+   */
   record({ lesson, step, talk }: LessonProgress): void {
     if (!lesson || !NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;
     this.inMemory.add(lesson);

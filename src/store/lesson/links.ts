@@ -1,4 +1,3 @@
-/** Converts lessons to share links and reads them from files. */
 import { parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Parsed } from '../../engine/index.ts';
 import { readJson } from '../../scenario-io/json.ts';

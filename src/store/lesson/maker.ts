@@ -1,6 +1,6 @@
 /**
- * Builds a lesson from a run and the teacher's notes on its interventions. Answer options come from variants of
- * the run.
+ * Builds a lesson from a run and the teacher's notes on its interventions. The answer options for its prediction
+ * questions come from variants of the run.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -36,7 +36,6 @@ import type { State } from '../state/state.ts';
 import { saveLessonDraft, loadLessonDraft, lessonDraftKey } from './draft-storage.ts';
 import { readingsOf } from './questions.ts';
 
-/** A snapshot of the run that a lesson is built from. */
 export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 
 /** Interventions that share a timestamp. */
@@ -71,7 +70,7 @@ const OF_RUN = [
   'deciding',
   'write.p50Ms',
 ];
-/** Minimum play time after a request; longer than a phone's deadline. */
+/** Minimum simulated time played after a request; longer than a client's deadline. */
 export const SHORTEST_END: Micros = 1_200_000;
 /** Maximum idle time played after an intervention. The rest is skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
@@ -96,7 +95,7 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/** Metrics that a question can ask about, starting with the phones used at or after `from`. */
+/** Metrics that a prediction question can ask about, starting with those of the clients that act at or after `from`. */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
@@ -124,7 +123,10 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
   return unit === 'truth' ? [true, false] : null;
 }
 
-/** The run, followed by variants in each mode and with each named cut in place of its first cut. */
+/**
+ * The run, followed by its variants: one per consistency mode, and one per named partition, which replaces the
+ * run's first cut.
+ */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
   const modeRuns = isSwitchable
@@ -166,7 +168,10 @@ interface Stretch {
   readonly hands: readonly InterventionGroup[];
 }
 
-/** Splits the run into steps. An intervention with text or a question starts one; others join the previous. */
+/**
+ * Splits the run into lesson steps. An intervention with a caption or a question starts a step; the others join
+ * the previous step.
+ */
 function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly Stretch[] {
   const groups = interventionGroups(run);
   const firsts = groups.filter(
@@ -183,7 +188,7 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
 
 const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
-/** Measures a metric, with caching: editing the text does not change the runs. */
+/** Measures a metric. Results are cached, because editing the lesson's text does not change the runs. */
 function read(
   open: OpenExaminer,
   material: LessonSourceRun,
@@ -208,7 +213,6 @@ export async function makeLesson(
   const { service, key } = focusOf(scenario);
   const shown = { service, key };
   const words: Record<string, string> = {};
-  /** Registers non-empty text in `words` and returns the field that refers to it. */
   const textField = (field: string, text = '', name = `t${Object.keys(words).length}`) => {
     if (text.trim() === '') return {};
     words[name] = text.trim();

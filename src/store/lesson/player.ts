@@ -38,8 +38,8 @@ const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
 /**
- * True if the step starts automatically after an intervention step: it explains the result or prompts for the next
- * one.
+ * True if this lesson step starts without a press when it follows a step with an intervention, because it explains
+ * the result or prompts for the next intervention.
  */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
@@ -56,10 +56,12 @@ export class Player {
   /** The lesson position that this player last set. Any other value in the app state came from a link. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
-  /** Cleanup functions for the current step's background work. */
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** The run from a link to the two-machine exercise, held until its answers are graded. */
+  /**
+   * A run opened from a link to the CAP proof exercise, held until the exercise's possible answers have been
+   * graded.
+   */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -138,7 +140,6 @@ export class Player {
     if (!this.now.unplayable) this.move(-1);
   }
 
-  /** Restarts the current step. */
   again(): void {
     this.go(this.now.step);
   }
@@ -155,7 +156,10 @@ export class Player {
     this.cleanups.push(line.close);
   }
 
-  /** Plays one answer of the two-machine exercise: in the world that matches `pays`, or else the first failing one. */
+  /**
+   * Plays one answer to the CAP proof exercise. Of its two executions (with and without the payment), shows the
+   * one that `pays` selects, or else the first that fails.
+   */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
     const { worlds } = marks[step]!.desk!.judged[position]!;
@@ -172,7 +176,7 @@ export class Player {
     this.isActing = false;
   }
 
-  /** Replays the answer from a link, once the exercise has been graded. */
+  /** Replays the answer to the CAP proof exercise that came with a link, once the exercise has been graded. */
   private answerAsSent(): void {
     const { sent } = this;
     const judged = this.now.marks[this.now.step]?.desk?.judged;
@@ -188,7 +192,8 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // Show the closing remark over the user's solution, or over the prediction if a talk skips the exercise.
+      // If the next step is only a remark, keep the current run on screen: the user's solution or, if a
+      // presentation skips the exercise, the prediction's run.
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
@@ -286,7 +291,7 @@ export class Player {
     }
   }
 
-  /** Tests a prediction against other seeds, once its step is over and graded. */
+  /** Checks whether a prediction question has the same answer with other seeds, once its step is over and graded. */
   private trySeeds(): void {
     const { lesson, step, phase, marks } = this.now;
     const right = marks[step]?.right[0];
@@ -361,7 +366,6 @@ export class Player {
 
 const players = new WeakMap<App, Player>();
 
-/** The app's single lesson player, created on first use. */
 export function playerOf(app: App, open = openExaminer): Player {
   let player = players.get(app);
   if (!player) players.set(app, (player = new Player(app, open)));

@@ -1,4 +1,3 @@
-/** The user's position in a lesson and the results so far. */
 import { settingCombinations } from '../../engine/index.ts';
 import type {
   SettingsOutcome,
@@ -14,10 +13,12 @@ import type {
   ProofWorld,
 } from '../../engine/index.ts';
 
-/** 'waiting': for the user's intervention or prediction. 'over': the step has ended and any exercise is open. */
+/**
+ * The phase of a lesson step. 'waiting': for the user's intervention or prediction. 'over': the step has ended and
+ * any exercise is open.
+ */
 export type Phase = 'waiting' | 'playing' | 'over';
 
-/** Why a lesson cannot be played. */
 export type Unplayable =
   | { readonly kind: 'unfit'; readonly problem: Problem }
   /** The step's prediction does not have exactly one correct option. */
@@ -32,13 +33,13 @@ export interface Attempt {
   readonly seeds: { readonly same: number; readonly runs: number } | null;
   /** The latest measurements of the user's run. */
   readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
-  /** The run and time at which the goal was met. Cleared when that run leaves the screen. */
+  /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
   /** Results of trying every setting of the exercise; null until requested. */
   readonly cells: readonly SettingsOutcome[] | null;
-  /** Indexes of the two-machine answers tried so far. The last one is on screen. */
+  /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /** The world of the current two-machine answer that is shown on the map. */
+  /** In the CAP proof exercise: which execution (with or without the payment) of the current answer is on the map. */
   readonly world: ProofWorld | null;
 }
 
@@ -47,7 +48,7 @@ export interface LessonProgress extends Attempt {
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly step: number;
-  /** Length of the talk in minutes; 0 if not in a talk. */
+  /** Length in minutes of the teacher's presentation that is under way; 0 if there is none. */
   readonly talk: number;
   /** Incremented on every visit to a step. */
   readonly visit: number;
@@ -81,13 +82,15 @@ export const CLOSED: LessonProgress = {
 export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined =>
   lesson?.steps[step];
 
-/** False while a prediction is open, and in the step before one. */
+/**
+ * False while a prediction question is unanswered, and during the step before one, when the map must not give away
+ * the answer.
+ */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';
   return lesson?.steps[step + 1]?.bet === undefined;
 }
 
-/** True once every setting of the exercise has been tried. */
 export const isSpaceTried = (progress: LessonProgress): boolean =>
   progress.cells?.length === settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
 

@@ -1,4 +1,3 @@
-/** Promise wrappers for requests to the lesson worker. */
 import type { Lesson, StepResult, LessonReadings, RunMoment } from '../../engine/index.ts';
 import type { OpenExaminer } from '../../worker/batch/client.ts';
 import type { FromExaminer, ToExaminer } from '../../worker/batch/examine.ts';
@@ -25,7 +24,7 @@ export function inquire(
       },
     };
   } catch {
-    // Workers are unavailable.
+    // The browser could not start a worker.
     const ask = (): void => queueMicrotask(failed);
     ask();
     return { ask, close: () => (isWanted = false) };
@@ -51,7 +50,6 @@ function collect(
   });
 }
 
-/** Grades every step of each lesson, in order. */
 export async function gradeLessons(
   open: OpenExaminer,
   lessons: readonly Lesson[],
@@ -62,7 +60,7 @@ export async function gradeLessons(
   return new Map(lessons.map((lesson) => [lesson, marks.splice(0, lesson.steps.length)]));
 }
 
-/** Measures the named metrics in each run. `sittings` must not be empty. */
+/** Measures the named metrics in each of the runs in `sittings`, which must not be empty. */
 export async function readingsOf(
   open: OpenExaminer,
   names: readonly string[],

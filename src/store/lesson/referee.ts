@@ -1,4 +1,3 @@
-/** Checks the current run against an exercise's goal whenever the run changes or advances. */
 import { conductIn, isReached, readingsFor } from '../../engine/index.ts';
 import type { Exercise, Scene } from '../../engine/index.ts';
 import type { OpenExaminer } from '../../worker/batch/client.ts';
@@ -16,7 +15,10 @@ interface Match {
   readonly failed: () => void;
 }
 
-/** Watches until the returned function is called. One request at a time, so slow devices check less often. */
+/**
+ * Keeps checking the user's run against the exercise's goal until the returned function is called. Sends one
+ * request at a time, so slow devices check less often.
+ */
 export function referee({
   app: { store },
   open,

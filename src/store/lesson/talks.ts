@@ -8,13 +8,19 @@ export type Talk = (typeof TALKS)[number];
 export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);
 
-/** Excludes the intro with predictions, which is for talks; solo users have seen the opening. */
+/**
+ * The lessons listed for self-study. Excludes the intro lesson, which is for presentations; solo users have
+ * already seen the guided intro.
+ */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /** The “Start here” lessons, which end with a recap. */
 export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
-/** Rows of the teacher's sheet, with their minutes in each talk of `TALKS`; 0 means skipped. */
+/**
+ * Rows of the teacher's sheet. `minutes` gives a row's length in each presentation of `TALKS`; 0 means that it is
+ * skipped.
+ */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
@@ -45,9 +51,9 @@ export const talkRows = (talk: number): readonly SheetRow[] =>
 export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
   steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
 
-/** The steps of the talk of this length. Empty if there is no such talk. */
+/** The lesson steps of the presentation that lasts this many minutes. Empty if there is none. */
 export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
 
-/** The panel shown after a built-in lesson or a talk when no further lesson follows. */
+/** The panel shown at the end of a built-in lesson or a presentation, when no further lesson follows. */
 export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
   talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';

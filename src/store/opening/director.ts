@@ -1,4 +1,3 @@
-/** Runs the opening on a session: feeds events to the reducer, applies its effects and updates the store. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import { UNSHARED_RUN_STATE, blankRun } from '../run/initial.ts';
@@ -44,7 +43,7 @@ export class Director {
     this.publish();
   }
 
-  /** Exits to free play, keeping the current run. */
+  /** Ends the guided intro and switches to free play, keeping the current run. */
   leave(): void {
     this.opening = null;
     this.store.setState({
@@ -56,7 +55,6 @@ export class Director {
     });
   }
 
-  /** The opening's limits on how far simulated time may advance. */
   limits(): Limits {
     const { opening } = this;
     if (!opening) return { gate: Infinity, hold: false };
@@ -64,13 +62,14 @@ export class Director {
     return { gate: opening.gate, hold: reducedMotion || panel !== null };
   }
 
-  /** Call once per animation frame. Reading time is paused while a panel covers the text. */
+  /** Call once per animation frame. The timer for reading the caption is paused while a panel covers it. */
   tick(elapsedMs: number): void {
     const { playing, panel, slice } = this.store.getState();
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // A deferred Next press must not trigger a cut or a payment.
+      // Apply a deferred press of Next only if the step has no prompt, so that it cannot trigger a cut or a
+      // payment.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
@@ -83,7 +82,6 @@ export class Director {
     });
   }
 
-  /** Dispatches a user action or a tick. */
   event(event: OpeningEvent): void {
     if (!this.opening) return;
     // User actions need a displayed frame, so drop them while the worker is busy. Next is deferred instead.
@@ -91,7 +89,7 @@ export class Director {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;
     }
-    // While viewing a past moment, the first press only returns to the opening.
+    // While the user is viewing a past moment, the first press only returns to the guided intro.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
     const { scenario, reducedMotion, led } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {
@@ -156,7 +154,6 @@ export class Director {
     if (!same) this.store.setState(next);
   }
 
-  /** True if playback has reached the current step's gate. */
   get holding(): boolean {
     return this.opening !== null && holdsAt(this.opening, this.session.playhead);
   }

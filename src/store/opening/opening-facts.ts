@@ -1,12 +1,12 @@
 /**
- * Facts about the opening's run so far, read from run summaries. The narration is chosen from these, so it stays
- * true for any run. Manual operations are identified by phone and order.
+ * Facts about the guided intro's run so far, read from run summaries. The narration is chosen from these, so it
+ * stays true for any run. Operations are identified by their client and order.
  */
 import type { OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OperationFact, OpeningFacts } from '../state/state.ts';
 
-/** Which half of the opening is playing: the first mode, or the replay in the other mode. */
+/** Which half of the guided intro is playing: the first mode, or the replay in the other mode. */
 export type OpeningPart = 'first-rule' | 'other-rule';
 
 export const NO_FACTS: OpeningFacts = {
@@ -49,7 +49,6 @@ function operationFact(
   };
 }
 
-/** The client's manually invoked operations, in order. */
 function manualOperations(
   scenario: Scenario,
   slice: RunSummary,
@@ -70,7 +69,7 @@ function namedCut(scenario: Scenario, slice: RunSummary): string | null {
   return scenario.cuts.find(({ fibres }) => [...fibres].sort().join() === cut)?.id ?? null;
 }
 
-/** The value that all replicas' labels show, or null if they differ. */
+/** The value that all replicas show on the map, or null if they differ. */
 export function commonValue(signs: readonly (number | null)[]): number | null {
   const first = signs[0];
   if (first === undefined || first === null) return null;

@@ -1,6 +1,6 @@
 /**
- * The opening as a list of steps. Each plays simulated time up to a gate, then waits for its facts, its reading
- * time and any user action that it prompts for.
+ * The guided intro as a list of steps. Each plays the simulation up to a set time, then waits for the results that
+ * its caption needs, for the caption's reading time, and for any user action that it prompts for.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -20,11 +20,17 @@ export interface OpeningScriptStep {
   readonly asked: OpeningPrompt | null;
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
-  /** Simulated time to play before pausing. 'same-moment' plays to where the first mode stopped. */
+  /**
+   * Simulated time to play before pausing. 'same-moment' plays the replay up to the time at which the first mode's
+   * run stopped.
+   */
   readonly plays: Micros | 'same-moment';
-  /** Reading time in ms, counted from when the step's facts are known. Infinity waits for a press. */
+  /**
+   * Time in ms to read the caption, counted from when the results it describes are known. Infinity waits for a
+   * press.
+   */
   readonly reads: number;
-  /** Condition to wait for at the gate. */
+  /** A condition that must hold before the step can end, checked once it has played its time. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
 }
 
@@ -54,7 +60,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // Short, because the first two sentences were already visible during the payment.
+    // A short reading time, because the caption's first two sentences were already visible during the payment.
     reads: 1500,
     until: ({ check }) => check !== null && check.outcome !== null,
   },
@@ -110,7 +116,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     reads: 0,
     until: ({ settled }) => settled !== null,
   },
-  // Wait for a press, because the end card covers the map and a presenter may still be talking.
+  // Wait for a press, because the closing screen that follows covers the map and a presenter may still be talking.
   { id: 'settled', asked: null, plays: 0, reads: Infinity },
   { id: 'end', asked: 'doors', plays: 0, reads: 0 },
 ];

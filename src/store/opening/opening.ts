@@ -1,5 +1,5 @@
 /**
- * The opening as a pure reducer: an event in, the next state and effects out. The director applies the effects.
+ * The guided intro as a pure reducer: an event in, the next state and effects out. `Director` applies the effects.
  * Time advances only through events.
  */
 import type { Micros, Mode, Scenario } from '../../engine/index.ts';
@@ -17,11 +17,14 @@ export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/** If a step's facts are missing, its gate is extended by this much, at most `MOST_EXTENSIONS` times. */
+/**
+ * If the results that a step's caption needs are not known when it should pause, it plays this much longer, at
+ * most `MOST_EXTENSIONS` times.
+ */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
-/** An undo target: a point where the opening prompted for an action or waited for the presenter. */
+/** An undo target: a point where the guided intro prompted for an action or waited for the presenter. */
 interface Checkpoint {
   readonly stage: number;
   readonly playhead: Micros;
@@ -31,7 +34,7 @@ interface Checkpoint {
 
 export interface Opening {
   readonly stage: number;
-  /** Real time since the step's facts became known and its text was complete. */
+  /** Real time for which the step's caption has been shown in full. */
   readonly screenMs: number;
   /** Real time since the last user action. */
   readonly idleMs: number;
@@ -40,9 +43,9 @@ export interface Opening {
   readonly extensions: number;
   readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /** Simulated time at which the first mode's half ended. */
+  /** Simulated time at which the intro's first half, in the first mode, ended. */
   readonly sameMoment: Micros;
-  /** Time of Asha's second payment. The replay rewinds to just before it. */
+  /** Time of the client Asha's second payment. The replay in the other mode starts just before it. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -61,9 +64,8 @@ export type OpeningEvent =
   | { readonly kind: 'pay' }
   | { readonly kind: 'rule' }
   | { readonly kind: 'repair' }
-  /** The primary button was pressed. */
   | { readonly kind: 'proceed' }
-  /** The text changed language. Restarts the opening if the user has not acted yet. */
+  /** The text changed language. Restarts the guided intro if the user has not acted yet. */
   | { readonly kind: 'reread' }
   | { readonly kind: 'undo' };
 
@@ -74,7 +76,7 @@ export type OpeningEffect =
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
   /** Rewind to an earlier prompt and discard later interventions. */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /** With reduced motion, show the next message hop. */
+  /** With reduced motion, jump to the next network hop of the messages. */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
@@ -132,14 +134,13 @@ export function nudgeOf(opening: Opening): boolean {
   return currentOpeningStep(opening).asked !== null && opening.idleMs >= IDLE_MS;
 }
 
-/** True if playback is paused at the gate, waiting for facts, reading time or a user action. */
 export function holdsAt(opening: Opening, playhead: Micros): boolean {
   return playhead >= opening.gate;
 }
 
 /**
- * True if the cut leaves Asha's host in a minority of two and Ravi's in the majority. The later narration is only
- * true for that split.
+ * True if the cut leaves the client Asha's host in a minority of two and the client Ravi's in the majority. The
+ * later narration is only true for that split.
  */
 export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): boolean {
   const host = (client: string): string =>
@@ -157,7 +158,6 @@ export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): bo
   );
 }
 
-/** Enters step `index` and applies its scripted intervention at `playhead`. */
 function enter(opening: Opening, index: number, playhead: Micros): OpeningTransition {
   const stage = OPENING_STEPS[index];
   if (!stage) return { opening, effects: [] };
@@ -177,7 +177,6 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
   };
 }
 
-/** Records the current position as an undo checkpoint. */
 function withCheckpoint(opening: Opening, playhead: Micros): Opening {
   const { stage, facts, part, passed } = opening;
   return { ...opening, passed: [...passed, { stage, playhead, facts, part }] };
@@ -266,7 +265,10 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
   }
 }
 
-/** Handles a press with no prompt: ends the reading time, or shows the next hop under reduced motion. */
+/**
+ * Handles a press when the step has no prompt: ends the caption's reading time or, with reduced motion, shows the
+ * next network hop.
+ */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
     return { opening, effects: context.reducedMotion ? [{ kind: 'hop' }] : [] };
@@ -283,7 +285,7 @@ function tick(
   const facts = event.slice
     ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
     : opening.facts;
-  // Reading time starts only once the facts that the text depends on are known.
+  // The reading time starts only once the results that the caption describes are known.
   const complete =
     opening.screenMs > 0 ||
     !stage.until ||
@@ -298,7 +300,8 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // Pressed before the facts were known: advance one hop, and require another press for the text.
+    // The user pressed before the caption's results were known: advance one network hop, and require another press
+    // once the caption is complete.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }

@@ -1,4 +1,3 @@
-/** Opens share links and files as runs, and serializes the current run. */
 import {
   differencesSince,
   ENGINE_REVISION,
@@ -32,9 +31,8 @@ export type OpenResult =
   | OpenFailure;
 
 /**
- * Builds a 'link' or 'file' notice with the problem's kind, field and parameters, plus the ids of the items
- * involved, which users recognize better than indexes. (A warning for a file that did open has `others` instead:
- * the number of further warnings.)
+ * Builds the error notice for a link or file that cannot be opened, with the problem's kind, field and parameters.
+ * It adds the ids of the items involved, which users recognize better than indexes.
  */
 function refusal(
   key: 'link' | 'file',
@@ -85,7 +83,6 @@ export function openFragment(fragment: string): OpenResult {
   return { ok: true, link: read.value };
 }
 
-/** Opens the text of a scenario file or a saved-run file. */
 export function openText(text: string): OpenResult {
   const read = readRunFile(text);
   return read.ok ? asLink(read.file) : refusal('file', read.problem, read.data);
@@ -106,7 +103,6 @@ export async function textOfFile(file: TextFile): Promise<string | OpenFailure> 
   }
 }
 
-/** Serializes a run and its playhead in the form that `openText` reads. */
 export function runFileText(run: Run, playhead?: Micros): string {
   return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
 }
@@ -149,7 +145,10 @@ function asLink(file: RunFile): OpenResult {
   return { ok: true, link, doubt: { key: 'file', parameters } };
 }
 
-/** Call once a link's playhead is reached. Returns a notice if the hash or engine revision differs, else null. */
+/**
+ * Call once a link's playhead is reached. Returns a notice if the trace hash or engine revision differs from the
+ * sender's, else null.
+ */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   if (link.run.engineRevision === ENGINE_REVISION) {
     const same = link.prefixHash === null || link.prefixHash === state.slice.prefixHash;

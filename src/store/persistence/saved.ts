@@ -1,14 +1,13 @@
 /**
- * State persisted in local storage: preferences, whether the opening was seen, and the run and playhead as a link.
- * A run too large for a link gets its own entry, written only when the run changes. Missing or invalid data is
- * ignored.
+ * State persisted in local storage: preferences, whether the guided intro was seen, and the run and playhead as a
+ * link. A run too large for a link gets its own entry, written only when the run changes. Missing or invalid data
+ * is ignored.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 
-/** No-op storage for when the browser blocks access. */
 export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
 
 /**
@@ -45,7 +44,6 @@ export interface Saved {
 const KEY = 'cap-local';
 const RUN_KEY = 'cap-local-run';
 const LONGEST = 32_000;
-/** Maximum selectable playback speed. */
 const FASTEST = 100;
 const LANGUAGES: readonly unknown[] = ['en', 'hi-Latn', 'hi'] satisfies Language[];
 const THEMES: readonly unknown[] = ['system', 'light', 'dark'] satisfies Theme[];
@@ -71,7 +69,6 @@ function parse(text: string): Record<string, unknown> {
   return typeof data === 'object' && data !== null ? { ...data } : {};
 }
 
-/** Reads the saved state, using the default for each missing or invalid field. */
 export function readSaved(storage: Storage): Saved {
   try {
     const text = storage.getItem(KEY);
@@ -96,7 +93,6 @@ export function readSaved(storage: Storage): Saved {
   }
 }
 
-/** Writes the saved state, ignoring storage errors. */
 export function writeSaved(storage: Storage, saved: Saved): void {
   try {
     storage.setItem(KEY, JSON.stringify(saved));
@@ -153,7 +149,6 @@ const PREFERENCES = [
   'openingSeen',
 ] as const;
 
-/** True if the run and playhead are the same in both saved states. */
 export const isRunUnchanged = (before: Saved, now: Saved): boolean =>
   now.fragment === before.fragment && now.playhead === before.playhead;
 

@@ -1,4 +1,3 @@
-/** Builds a share link for the current run, with the sender's options. */
 import { BUILT_IN, ENGINE_REVISION, isSameRunPart } from '../../engine/index.ts';
 import type { Micros } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
@@ -36,7 +35,7 @@ function startOf(state: State, playhead: Micros, start: Start): Micros {
   return start === 'beginning' ? first : Math.max(first, playhead - EARLIER);
 }
 
-/** The user's focus, or null if it is the run's default. */
+/** The service and key that the user chose to display, or null if they are the run's default. */
 function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
   const own =
     typeof run.scenario === 'string'
@@ -46,7 +45,10 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
   return shown && !isSameRunPart(shown, own?.shown) ? shown : null;
 }
 
-/** `hash` is the run's prefix hash at `shown`, the current playhead, or null if not known yet. */
+/**
+ * Builds the share link. `hash` is the run's trace hash up to `shown`, the current playhead, or null if it is not
+ * known yet.
+ */
 export function offerOf(
   state: State,
   shown: Micros,
@@ -60,7 +62,7 @@ export function offerOf(
   const link = {
     run,
     playhead,
-    // The hash is known only at the current playhead.
+    // Include the trace hash only if the link starts at the current playhead, the only time for which it is known.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction: found !== null && found <= playhead ? found : null,
     language: choice.language === true ? state.language : null,

@@ -1,6 +1,6 @@
 /**
- * Compares a run's effective settings under our defaults and under the upstream systems' defaults. Lazy-loaded
- * with the model card.
+ * Compares a run's effective settings under our defaults and under the real systems' defaults. Lazy-loaded with
+ * the panel that describes the model.
  */
 import {
   AS_SHIPPED,
@@ -24,13 +24,11 @@ export interface DefaultsComparison {
   readonly service: string;
   readonly ours: ServiceDefaults;
   readonly shipped: ServiceDefaults;
-  /** The upstream defaults that apply in the service's mode. */
   readonly originals: readonly Original[];
   /** Options that the scenario sets explicitly, so neither default applies. */
   readonly kept: readonly UpstreamDefaultId[];
 }
 
-/** The setting change that turns upstream defaults on or off. */
 export const shippedChange = (on: boolean): SettingChange => ({
   path: AS_SHIPPED,
   value: on || null,

@@ -1,6 +1,6 @@
 /**
- * Arranges a run's branches as a tree, each forking from another where they diverge. A saved branch that shows
- * nothing beyond another is merged into it.
+ * Arranges a run's branches as a tree, each forking from another where they diverge. A saved branch that is just a
+ * prefix of another is merged into it.
  */
 import { builtIn, isSameRunPart, sameUntil } from '../../engine/index.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
@@ -23,7 +23,6 @@ export interface BranchNode {
 
 const SYSTEM = ['scenario', 'mode', 'settings', 'seed'] as const;
 
-/** The run's mode, defaulting to its scenario's. */
 export function modeOfRun({ mode, scenario }: Run): Mode | undefined {
   const written = typeof scenario === 'string' ? builtIn(scenario) : scenario;
   return mode ?? (written && mainService(written).mode);
@@ -114,7 +113,10 @@ export function otherBranches(
 
 /** Interventions that are in only one of two runs, or in both at different times. */
 export interface RunDifference {
-  /** The first non-intervention field that differs, if any. The other differences are then not worth showing. */
+  /**
+   * The first field other than the interventions that differs, if any. Differences in interventions are then not
+   * worth showing.
+   */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];
   readonly there: readonly Intervention[];

@@ -95,13 +95,13 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
       const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
       return [{ ...group, on, rule: null }];
     }
-    // A mode whose guarantees these bugs violate.
+    // Offer a switch to a mode whose guarantees these bugs violate.
     const mode = bugs[0]?.profile.modes[0] ?? null;
     return settings.switchable === true ? [{ ...group, on: null, rule: mode }] : [];
   });
 }
 
-/** The `tune` changes that enable this bug and disable the protocol's others. A null name disables all. */
+/** The setting changes that enable this bug and disable the protocol's other bugs. A null name disables all. */
 export function enableBugChanges(
   run: Run,
   protocol: BugProtocol,
@@ -122,7 +122,6 @@ export function enableBugChanges(
   return [...others.filter((one) => !isMade(one)), ...made];
 }
 
-/** The changes that disable every injected bug in every service. */
 export function disableBugsChanges(run: Run): SettingChange[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok || enabledBugs(resolved.value).length === 0) return [];

@@ -1,4 +1,3 @@
-/** Store fields derived from a run's checkpoint: the run, its branches, and undo and redo availability. */
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { State } from '../state/state.ts';
 
@@ -11,7 +10,7 @@ export function checkpointState(
 ): CheckpointState {
   const { run, branches, frontier, undone } = checkpoint;
   const news = { run, branches, frontier };
-  // During the opening, undo returns to the last prompt, and the director sets `canUndo`.
+  // During the guided intro, undo returns to the last prompt and `Director` sets `canUndo`, so leave it alone.
   if (openingStep !== null) return news;
   const canUndo = run.interventions.length + changes.done.length > 0;
   return { ...news, canUndo, canRedo: undone.length + changes.undone.length > 0 };

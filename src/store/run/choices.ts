@@ -1,6 +1,6 @@
 /**
- * A system's choices and sliders as settings of a run. The option in force is read from the values of its fields,
- * so it is found however a link spells it: as a strategy, a mode or single settings.
+ * Maps a case study's mode or strategy options and its sliders to run settings. The active option is inferred from
+ * field values, so it is found whether a link encodes it as a strategy, a mode or individual settings.
  */
 import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Mode, Scenario, Setting } from '../../engine/index.ts';
@@ -10,22 +10,22 @@ import type { SettingChange, State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 import { currentMode } from './main-service.ts';
 
-export interface Option {
+export interface ControlOption {
   readonly id: string;
-  /** Those of its strategy included. */
+  /** Includes the settings of the option's strategy. */
   readonly settings: readonly Setting[];
   readonly strategy?: string;
-  /** It is this mode of the service in view. */
+  /** Set if the option selects this mode for the service being displayed. */
   readonly mode?: Mode;
 }
 
-/** Options that exclude each other: the choice row, or one slider. */
+/** A set of mutually exclusive options: a case study's row of modes or strategies, or one slider. */
 export interface Control {
-  /** The slider's id; null for the choice row. */
+  /** The slider's id; null for the row of modes or strategies. */
   readonly slider: string | null;
   readonly ordered?: boolean;
-  readonly options: readonly Option[];
-  /** Has the values of the fields that an option does not set. */
+  readonly options: readonly ControlOption[];
+  /** Supplies the values of fields that an option does not set. */
   readonly base: Scenario;
   readonly original?: Scenario | undefined;
 }
@@ -57,7 +57,7 @@ function choicesOf(
   scenario: Scenario,
 ): Control {
   const base = record?.scenario ?? scenario;
-  const options = ids.map((id): Option => {
+  const options = ids.map((id): ControlOption => {
     const settings = strategyIn(base, id);
     if (settings) return { id, settings, strategy: id };
     const mode = MODES.find((each) => each === id);
@@ -68,11 +68,14 @@ function choicesOf(
   return { slider: null, options, base, original: record?.original };
 }
 
-/** What the choice row offers for the view on screen; it may be nothing. */
+/** The modes or strategies offered for the service and key being displayed; possibly none. */
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/** What side by side compares: the view's choices, else the system's, else the modes. */
+/**
+ * The options that are compared side by side: those of the displayed service and key, else those of the case
+ * study, else the three modes.
+ */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -111,11 +114,11 @@ const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
-const valueUnder = (control: Control, { settings }: Option, path: string): unknown =>
+const valueUnder = (control: Control, { settings }: ControlOption, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
 
-/** Undefined: the run's settings are none of the options. */
-export function optionInForce(control: Control, state: Chosen): Option | undefined {
+/** Returns undefined if the run's settings match no option. */
+export function optionInForce(control: Control, state: Chosen): ControlOption | undefined {
   const { options } = control;
   const { run, scenario } = state;
   const ofMode = modePath(scenario);
@@ -123,17 +126,18 @@ export function optionInForce(control: Control, state: Chosen): Option | undefin
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // The resolved scenario lacks the timeline's entries that are switched off.
+    // Check the settings first: the resolved scenario omits disabled timeline entries.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
-  const holds = (option: Option, path: string): boolean =>
-    // A switch that is not set is off.
+  const holds = (option: ControlOption, path: string): boolean =>
+    // An unset flag counts as false.
     isSameRunPart(valueNow(path) ?? false, valueUnder(control, option, path) ?? false);
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // Else the only option that has a field of its own in force, such as an injected bug.
+  // With no exact match, look for the one option that alone has the current value of some field, such as an
+  // injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -143,21 +147,22 @@ export function optionInForce(control: Control, state: Chosen): Option | undefin
   return [marked, whole].find(({ length }) => length === 1)?.[0];
 }
 
-/** The arguments of `tune` that put an option in force, and leave the other controls as they are. */
+/** The setting changes and mode that select an option without affecting the other controls. */
 export function changesTo(
   control: Control,
-  option: Option,
+  option: ControlOption,
   { run, scenario }: Pick<State, 'run' | 'scenario'>,
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // A run's own mode would override a strategy's.
+  // Set the run's mode explicitly if the option has one, or if the run's existing mode would otherwise override
+  // the strategy's.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // A borrowed system may have a strategy that the run's scenario lacks.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // A run has one strategy: what the last one set for other controls stays as single settings.
+  // A run has only one strategy, so keep the old strategy's values for other controls as individual settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -1,4 +1,7 @@
-/** The entries of a timeline that somebody decided, and the settings that take one back or move it. */
+/**
+ * A decision is a scripted timeline entry with an `id` and a person who made it (`by`). The user can disable or
+ * move it through run settings.
+ */
 import { writtenScenario } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
@@ -8,7 +11,7 @@ export type Decision = Scenario['timeline'][number] & { readonly id: string; rea
 const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
   entry.id !== undefined && entry.by !== undefined;
 
-/** In the scenario's order, which moving one does not change. Those that are taken back are included. */
+/** Includes disabled decisions. Listed in scenario order, even after one is moved. */
 export function decisionsOf(run: Run): Decision[] {
   const written = writtenScenario(run);
   return written.ok ? written.value.timeline.filter(isDecision) : [];
@@ -22,7 +25,10 @@ export const resetDecisions = ({ settings }: Run): SettingChange[] =>
     .filter(({ path }) => DECISION_PATH.test(path))
     .map(({ path }) => ({ path, value: null }));
 
-/** Where the scenario or its strategy already says so, the run's own setting is removed. */
+/**
+ * The setting change that moves or disables a decision. If the scenario or its strategy already has the requested
+ * value, it just removes the run's own setting.
+ */
 export function changeDecision(
   run: Run,
   id: string,

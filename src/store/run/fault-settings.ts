@@ -1,4 +1,3 @@
-/** Builds `set` interventions and computes a link's effective latency and loss. */
 import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/index.ts';
 import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -17,11 +16,10 @@ export function crossingNow({ latency }: Fibre, fault: FibreFault | undefined): 
   return (fault.stormUntil === null ? usual : usual * STORM_SLOWER) + fault.extra;
 }
 
-/** The link's current loss probability, including a storm's. */
+/** The link's current loss probability, including that added by a storm on it. */
 export function losingNow({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
   if (!fault) return usual;
   return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_LOSS);
 }
 
-/** Parses the path of a `set` intervention. Returns null if it is not supported. */
 export const settingOf = (path: string): SetTarget | null => parseSetPath(path);

@@ -1,11 +1,9 @@
-/** Selectors for the faults that are active at the playhead. */
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { State } from '../state/state.ts';
 
 export { enabledBugs } from '../../worker/shared/groups.ts';
 export { hostsDown } from '../../worker/shared/repair-all.ts';
 
-/** True if any link is in a storm. */
 export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 

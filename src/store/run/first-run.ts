@@ -1,14 +1,13 @@
-/** Constants of the run that the page starts with. */
 import type { Micros } from '../../engine/index.ts';
 import type { OpeningStepId } from '../state/state.ts';
 
 /**
- * Chosen so that BKC, in the north, leads before the first intervention and nothing fails before the cut in any
- * mode. Disclosed in "About this run".
+ * The guided intro's seed, chosen so that the northern site BKC is leader before the first intervention, and
+ * nothing fails before the cut in any mode. The "About this run" panel discloses this choice.
  */
 export const OPENING_SEED = 7;
 
-/** The leader at `CURTAIN`. The static first frame shows it before anything is simulated. */
+/** The leader when playback starts. The prerendered first frame shows it before anything is simulated. */
 export const OPENING_LEADER = 'bkc';
 
 /** Simulated time at which playback starts. The first second is spent electing a leader. */
@@ -16,6 +15,6 @@ export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/** True for the beats before the first prompt. Only the code they need is in the initial bundle. */
+/** True for the steps of the guided intro before its first prompt. Only the code they need is in the initial bundle. */
 export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
   openingStep === 'hello' || openingStep === 'agree';

@@ -1,4 +1,3 @@
-/** Re-exports the focus selectors for the UI. */
 export {
   CHANGES,
   isAbout,
@@ -9,7 +8,7 @@ export {
 } from '../../worker/shared/focus.ts';
 import type { Phone } from '../../worker/shared/slice-types.ts';
 
-/** True if the phone is waiting for a reply, whether for the focused key or another. */
+/** True if the client is waiting for a reply, whether for the displayed key or another. */
 export const isWaiting = ({ last, waits }: Phone): boolean => last?.outcome === null || !!waits;
 
 export type { StoredValueKind, Focus } from '../../worker/shared/focus.ts';

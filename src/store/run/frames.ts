@@ -1,4 +1,3 @@
-/** Holds a run's latest frame and notifies its renderers. */
 import type { Frame } from '../../worker/shared/frame.ts';
 
 type Listener = (frame: Frame) => void;

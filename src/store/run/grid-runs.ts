@@ -1,4 +1,3 @@
-/** The run behind a cell of a system's grid. */
 import { MODES } from '../../engine/index.ts';
 import type { Run, Scenario, Setting } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
@@ -22,10 +21,11 @@ export function gridRun(
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // A variant comes before the strategy, and a run's settings after it.
+  // The strategy must override the variant, but run settings would override the strategy. So drop the variant's
+  // settings for paths that the strategy sets.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // A mode that is a setting would override the mode row.
+  // Express the mode as the run's `mode`, because a setting would override the mode toggle.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -1,4 +1,3 @@
-/** Identifies a frame's messages so that interventions can target them. */
 import { kindOfMessage, nameOfMessage } from '../../engine/index.ts';
 import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/index.ts';
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
@@ -13,7 +12,6 @@ export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly 
     .filter(({ died }) => !died)
     .toSorted((a, b) => ORDER.indexOf(a.weight) - ORDER.indexOf(b.weight));
 
-/** The message's class, sender and receiver. */
 export const messageOf = (scenario: Scenario, flight: FlightFrame): MessageName =>
   kindOfMessage(scenario, flight);
 

@@ -9,7 +9,6 @@ import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { STANDING } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';
 
-/** A run of a built-in scenario with no settings or interventions. */
 export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   return {
     scenario,
@@ -21,7 +20,7 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   };
 }
 
-/** The opening's run, with no faults, at the time when a leader has been elected. */
+/** The guided intro's run, with no faults, at the time when a leader has been elected. */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return { run, playhead: CURTAIN, frontier: CURTAIN, branches: [], undone: [] };
@@ -61,7 +60,7 @@ function restingMeters({ sites, hosts }: Scenario): Meters {
   };
 }
 
-/** The run summary before any event. Phones show the wallet's initial balance. */
+/** The run summary before any event. The clients' phones show the wallet's initial balance. */
 export function initialSummary(scenario: Scenario): RunSummary {
   const focus = focusOf(scenario);
   return {
@@ -114,7 +113,7 @@ export function initialState(
   saved: Omit<Preferences, 'reducedMotion' | 'led'>,
   reducedMotion: boolean,
 ): State {
-  // Import only the opening's scenario; the other built-ins are lazy-loaded with the link code.
+  // Import only the guided intro's scenario; the other built-ins are lazy-loaded with the code that opens links.
   const scenario = mumbai;
   return {
     language: saved.language,

@@ -1,4 +1,3 @@
-/** Notices for an intervention that was applied, was undone, or would change nothing. */
 import type { Intervention } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Notice } from '../state/state.ts';
@@ -7,7 +6,10 @@ import type { Notice } from '../state/state.ts';
 export type VisibleInterventionKind = 'cut' | 'heal' | 'invoke';
 const SHOWN: readonly string[] = ['cut', 'heal', 'invoke'] satisfies VisibleInterventionKind[];
 
-/** True if the intervention is described by a notice, whose text is lazy-loaded with "Break more". */
+/**
+ * True if the intervention needs a notice to describe it. That text is lazy-loaded with the panel of further
+ * faults ("Break more").
+ */
 export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>(
   act: Act,
 ): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);

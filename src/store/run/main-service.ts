@@ -1,4 +1,3 @@
-/** Selectors for the focused service, its mode, and settings that override the mode's preset. */
 import { resolveService, modePreset } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
 import type { State } from '../state/state.ts';
@@ -10,7 +9,6 @@ export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'ch
 /** True if the mode uses majority consensus. */
 export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
 
-/** The focused service. */
 export function mainServiceOf(scenario: Scenario): {
   readonly id: string;
   readonly settings: ServiceSettings;
@@ -19,7 +17,6 @@ export function mainServiceOf(scenario: Scenario): {
   return { id, settings };
 }
 
-/** The mode that the opening prompts for and plays its second half in. */
 export const OPENING_SECOND_MODE: Mode = 'ap';
 
 /** The mode at the playhead: the run's own, unless an intervention has switched it. */

@@ -1,4 +1,4 @@
-/** Finds the operations counted by a metric, using the marks that the engine set on them. */
+/** Finds the operations counted by a metric, using the flag bits (`MARK`) that the engine set on them. */
 import { MARK } from '../../engine/index.ts';
 import type { State } from '../state/state.ts';
 

@@ -1,4 +1,3 @@
-/** Requests by site and replica, counted incrementally as the history grows. */
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { isServed } from '../../engine/internal.ts';
@@ -39,7 +38,10 @@ class RequestCounter {
   }
 }
 
-/** Two separate counters, so that switching between all-time and since-cut counts restarts neither. */
+/**
+ * Separate counters for the whole run and for the time since the cut, so that switching between the two restarts
+ * neither.
+ */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
 /** Counts since the active cut began (all-time if there is none), in order of first operation. */
@@ -58,7 +60,7 @@ export function requestsSinceCut({
     .toSorted((a, b) => a.first - b.first);
 }
 
-/** Warms the counters for a prefetched summary, so that little is left to count when it is shown. */
+/** Counts a prefetched run's operations in advance, so that little is left to count when it is shown. */
 export function countAhead(slice: RunSummary): void {
   outcomesOf(slice.operations);
   const violation = leadingViolation(slice);

@@ -1,11 +1,9 @@
-/** The values of a run that the user can tune. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import { mainServiceOf } from './main-service.ts';
 
 export interface TunableValues {
-  /** The read and write quorum sizes. */
   readonly levels: ReturnType<typeof levelsOf>;
   readonly customers: number;
 }

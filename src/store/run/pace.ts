@@ -1,21 +1,21 @@
 /**
- * Playback speed. Auto shows the user's operations hop by hop, slows down after a cut, repair or mode change
- * (unless the dashboard is counting traffic), shortens waits, and brakes ahead of the next hop. It only reads what
- * the worker has already simulated.
+ * Playback speed. Automatic speed shows the user's operations one network hop at a time, slows down after a cut,
+ * repair or mode change (unless there is background traffic), fast-forwards waits, and brakes before the next hop.
+ * It only reads what the worker has already simulated.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
-/** Real seconds that a median hop takes while one of the user's operations is in flight. */
+/** Real seconds that a median network hop takes on screen while one of the user's operations is in flight. */
 const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
 const LONGEST_WAIT_SECONDS = 2.5;
 const PATIENT_FACTOR = 2;
 const RAMP_MS = 300;
-/** Real seconds before a hop at which playback starts to slow down. */
+/** Playback starts to slow down this many real seconds before the next network hop of a user's operation. */
 const BRAKE_SECONDS = 0.15;
 
 export interface Pace {
@@ -36,11 +36,14 @@ export interface PaceInput extends Tempo {
 
 /** Pacing parameters derived from the scenario alone. */
 export interface Tempo {
-  /** The speed at which a median hop takes half a second. */
+  /** The playback speed at which a median network hop takes half a real second. */
   readonly handFactor: number;
   /** True if clients have workloads, so there are no idle periods. */
   readonly busy: boolean;
-  /** True if services wait on each other for seconds: beyond the lookahead, and too long for slow motion. */
+  /**
+   * True if services wait on each other for seconds, which is further than the worker looks ahead and too long to
+   * watch in slow motion.
+   */
   readonly patient?: boolean;
 }
 
@@ -69,10 +72,13 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** Links faster than this fraction of the slowest count as local wiring, not as hops. */
+/**
+ * Links with less than this fraction of the slowest link's latency count as local wiring, and are left out of the
+ * median hop time.
+ */
 const WIRING = 0.1;
 
-/** The speed, rounded to 1/n, at which a median hop takes half a real second. */
+/** The playback speed, rounded to 1/n, at which a median network hop takes half a real second. */
 export function slowMotionFactor(scenario: Scenario): number {
   const all = scenario.fibres.map((fibre) => typicalLatency(fibre.latency)).sort((a, b) => a - b);
   const hops = all.filter((micros) => micros >= WIRING * (all.at(-1) ?? 0));
@@ -88,7 +94,6 @@ export const tempoOf = (scenario: Scenario): Tempo => ({
   patient: focusOf(scenario).isFlow || focusOf(scenario).hasFrontServices,
 });
 
-/** A key for the run's mode and settings. Playback slows briefly when it changes. */
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
   JSON.stringify([mode, settings]);
 
@@ -102,7 +107,7 @@ export function lastChange(
     .reduce<Micros | null>((last, intervention) => Math.max(last ?? 0, intervention.at), null);
 }
 
-/** Auto's base speed, before ramping, fast-forwarding and braking. */
+/** The base value of the automatic speed, before ramping, fast-forwarding and braking. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
   if (input.patient && !input.busy && outlook?.userOperationOpen && !outlook.userMessageInFlight) {
@@ -118,8 +123,8 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
 }
 
 /**
- * Fast-forwards a wait that would be too long at `factor`. The speed is fixed at the start, or the wait would
- * never end.
+ * Fast-forwards a wait that would take too long at speed `factor`. The speed is fixed when the wait starts;
+ * recomputed from the time left, it would keep falling and the wait would never end.
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
@@ -141,7 +146,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Speeding up is gradual. Slowing down follows the brake, or is immediate after an intervention.
+  // Speeding up is gradual. Slowing down is gradual before an upcoming message, but immediate after an
+  // intervention.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

@@ -1,4 +1,3 @@
-/** Converts elapsed real time to simulated time, using the rules in pace.ts. */
 import { LIMITS } from '../../engine/index.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
@@ -10,10 +9,13 @@ import type { Speed } from '../state/state.ts';
 export const RUN_END: Micros = LIMITS.played;
 /** A longer gap between ticks means a hidden tab or a stall, and does not advance playback. */
 export const GAP_MS = 500;
-/** Minimum simulated time per step: about one hop between two Mumbai sites. */
+/** Minimum simulated time per press in step-by-step playback: about one network hop between two Mumbai sites. */
 const STEP: Micros = 18_000;
 
-/** Target of the next step. Events less than one hop apart are shown as a single step. */
+/**
+ * The time to jump to in step-by-step playback, at most `gate`. Events less than one network hop apart are shown
+ * in a single jump.
+ */
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));
 
@@ -63,14 +65,14 @@ export class Pacing {
     this.owedMs = 0;
   }
 
-  /** The simulated time to advance for the accumulated real time. */
   advance({ playhead, scenario, interventions, outlook, inLesson }: Here): Micros {
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
     const { ruleChangedAt } = this;
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // With traffic, skip the slow motion after a change, which would starve the dashboard of requests.
+    // With background traffic, skip the slow motion after a change, because the dashboard would get too few
+    // requests to show its effect.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

@@ -22,12 +22,11 @@ export class InterventionRetry {
     this.inFlight = null;
   }
 
-  /** Drops pending interventions when another run is loaded. */
   forget(): void {
     this.inFlight = this.lost = null;
   }
 
-  /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it was one. */
+  /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it already was a retry. */
   lose(): void {
     if (this.inFlight?.again === false) this.lost = this.inFlight;
     this.inFlight = null;

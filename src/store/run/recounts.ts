@@ -6,7 +6,6 @@ import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
 
-/** Counts of completed operations. */
 export interface Outcomes {
   readonly closed: number;
   readonly answered: number;
@@ -40,7 +39,7 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * The violation to highlight: the latest caused by the user's phones, else the first since the last network
+ * The violation to highlight: the latest caused by a user-driven client, else the first since the last network
  * change, else the run's first.
  */
 export function leadingViolation({
@@ -54,7 +53,10 @@ export function leadingViolation({
   return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
 }
 
-/** Finds the operations that a violation names, and those that saw one of its versions or the blamed operation's. */
+/**
+ * Finds the operations that a violation names, plus those that read one of its versions or the version written by
+ * the blamed operation.
+ */
 class Witnesses {
   readonly violation: FoundViolation;
   readonly positions = new Set<number>();

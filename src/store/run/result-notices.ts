@@ -1,4 +1,3 @@
-/** Notices shown after an intervention is applied or undone. Lazy-loaded. */
 import type { Intervention, Scenario } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { lastUndoGroup } from '../../worker/shared/undo-group.ts';

@@ -1,6 +1,6 @@
 /**
- * Main-thread view of a worker's run: the latest frame, the lookahead, and state sent alongside frames. The
- * session drives one, and each compared run has its own.
+ * The main thread's picture of a worker's run: the latest frame, the preview of upcoming events, and state sent
+ * alongside frames. The main run and each compared run have one.
  */
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
@@ -18,18 +18,16 @@ export interface ViewPorts extends Pick<
 > {
   /** Called with each frame to show. `ended` is the seek that it completes, with the state held meanwhile. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
-  /** Called when the pending seek's `replayed` metrics change. */
   readonly onProgress?: () => void;
 }
 
-/** A run summary, with the run and the focus that it describes. */
+/** A run summary, with the run and the displayed service and key that it describes. */
 export interface SliceOfRun {
   readonly run: Run;
   readonly shown: Scenario['shown'] | null;
   readonly slice: RunSummary;
 }
 
-/** Everything needed to render one moment of a run. */
 export interface PrefetchedSnapshot {
   readonly scenario: Scenario;
   readonly slice: RunSummary;
@@ -44,13 +42,12 @@ export class RunView {
   /** After `switchTo`, the previous client's run for as long as it is still on screen. */
   private outgoing: RunCheckpoint | null = null;
   readonly frames = new Frames();
-  /** The lookahead, or null while unknown. */
+  /** The worker's preview of upcoming events, or null while unknown. */
   outlook: Outlook | null = null;
   /** The time for which all state has been received; -1 if none. */
   settledAt: Micros = -1;
-  /** True if the frame predates the last intervention, undo or redo, so its hash is stale. */
+  /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   outdated = false;
-  /** The pending seek, or null. */
   seek: PendingSeek | null = null;
   /** How far the pending seek has been simulated. */
   reached: Micros = 0;
@@ -144,7 +141,6 @@ export class RunView {
     if (anew) this.news = null;
   }
 
-  /** Invalidates the received state and lookahead for the current time. */
   forget(): void {
     this.settledAt = -1;
     this.outlook = null;

@@ -13,13 +13,11 @@ export interface HistoryCounter {
   closed?(one: OperationRecord, position: number): void;
 }
 
-/** A counter and its position in the history. */
 class CounterCursor<C extends HistoryCounter> {
   readonly counter: C;
   private length = 0;
   /** Open operations, by history index. */
   private readonly open = new Map<number, OperationRecord>();
-  /** The most recently completed operation. */
   private latest: { readonly one: OperationRecord; readonly position: number } | null = null;
 
   constructor(counter: C) {

@@ -1,4 +1,3 @@
-/** The inputs and callbacks of a session. */
 import type { Micros, InterventionRefusal } from '../../engine/index.ts';
 import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 
@@ -9,11 +8,10 @@ export interface Limits {
   readonly hold: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly behind?: boolean;
-  /** Combines this run's lookahead with those of the compared runs. */
+  /** Combines this run's preview of upcoming events with those of the compared runs. */
   readonly ahead?: (own: Outlook) => Outlook;
 }
 
-/** Options for replacing the current run. */
 export interface LoadOptions {
   /** If true, the current run is saved as a branch. */
   readonly keep: boolean;
@@ -22,11 +20,9 @@ export interface LoadOptions {
   readonly blank?: boolean;
   /** The furthest time already played. Defaults to the playhead. */
   readonly frontier?: Micros;
-  /** The redo stack. */
   readonly undone?: RunCheckpoint['undone'];
 }
 
-/** Events that a session reports in addition to its store updates. */
 export interface Reports {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
   /** Called after an intervention, undo or redo is applied. */

@@ -1,6 +1,6 @@
 /**
- * Manages the on-screen run: its checkpoint, playhead, speed and worker. It knows nothing of the opening, which
- * the director controls through `Limits`.
+ * Manages the on-screen run: its checkpoint, playhead, speed and worker. It knows nothing of the guided intro,
+ * which controls playback through `Limits`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
@@ -41,13 +41,19 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** The gate of a hop that is waiting for the worker to simulate further; null if none. */
+  /**
+   * While a jump to the next event waits for the worker to simulate further: the time that the jump must not pass.
+   * Otherwise null.
+   */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
-  /** Receives the results of worker queries. Set by the time machine once it is loaded. */
+  /**
+   * Receives the results of worker queries. Set by the timeline navigation code (time-machine.ts) once it is
+   * loaded.
+   */
   onFound: ((found: RunQueryResult) => void) | null = null;
-  /** Swaps in a client that has prefetched this run. Returns false if there is none. */
+  /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
   /** `fresh` is the last fallback, shown when a run fails and there is no earlier one. */
@@ -84,7 +90,6 @@ export class RunSession {
   readonly onFrame = (listener: (frame: Frame) => void): (() => void) =>
     this.view.frames.on(listener);
 
-  /** The simulated time on screen, in whole microseconds. */
   get playhead(): Micros {
     return Math.floor(this.time);
   }
@@ -100,7 +105,7 @@ export class RunSession {
     );
   }
 
-  /** The run's prefix hash at the playhead, or null until a current frame provides it. */
+  /** The run's trace hash up to the playhead, or null until a current frame provides it. */
   get hash(): number | null {
     const { frame } = this;
     const isKnown = !this.busy && !this.view.outdated && frame?.time === this.playhead;
@@ -112,7 +117,6 @@ export class RunSession {
     return this.client.intervening || this.view.seek !== null || this.rewindMs > 0;
   }
 
-  /** Replaces the current run with `run` at `playhead`. */
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.view.previousCheckpoint ?? this.checkpoint;
     const left = options.keep && before && saveBranch(before, before.playhead);
@@ -138,7 +142,6 @@ export class RunSession {
     this.reports.onLoad();
     const prefetched = this.prefetched?.(checkpoint);
     if (!prefetched) this.client.load(checkpoint);
-    // Skip the rewind animation for a prefetched run.
     this.rewindMs = prefetched ? 0 : rewindMs;
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
@@ -158,7 +161,6 @@ export class RunSession {
     this.say({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
 
-  /** The worker was replaced, so replay up to the playhead. */
   private onWorkerReplaced(): void {
     this.view.lead(this.playhead, this.view.seek?.anew ?? false);
     this.retry.lose();
@@ -209,12 +211,13 @@ export class RunSession {
     this.commit({});
   }
 
-  /** For reduced motion: jumps to the next notable moment, but not past `gate`. */
+  /** For reduced motion: jumps to the next notable event, but not past the time `gate`. */
   hop(gate: Micros): void {
     if (this.busy) return;
     const next = this.view.outlook?.nextMoment ?? null;
     if (!this.view.outlook || (next === null && this.view.outlook.until < gate)) {
-      // Not simulated that far yet: request a frame and hop when it arrives, so the press is not lost.
+      // The worker has not simulated that far yet: request a frame and jump when it arrives, so that the user's
+      // press is not lost.
       this.hopGate = gate;
       this.view.settledAt = -1;
       return;
@@ -229,7 +232,6 @@ export class RunSession {
       : null;
   }
 
-  /** Replaces the saved branches, such as after renaming or removing one. */
   keepBranches(branches: readonly Branch[]): void {
     this.client.keepBranches(branches);
     this.commit({});
@@ -243,14 +245,20 @@ export class RunSession {
     this.commit({ replaying: null });
   }
 
-  /** Pauses at another time of the run. Remembers the furthest playhead left, as the point to return to. */
+  /**
+   * Seeks to another time of the run and pauses. When going back, remembers the furthest playhead as the point to
+   * return to.
+   */
   look(time: Micros): void {
     const from = Math.max(this.playhead, this.store.getState().cameFrom ?? 0);
     this.store.setState({ playing: false, cameFrom: time < from ? from : null });
     this.seek(time);
   }
 
-  /** Tells the worker which extra data to send with frames. Call when the open panel or hop-by-hop mode changes. */
+  /**
+   * Tells the worker which extra data to send with frames. Call when the open panel changes or step-by-step
+   * playback is toggled.
+   */
   attend(state: State): void {
     const watching = watchedBy(state);
     this.client.attend(watching);
@@ -263,12 +271,11 @@ export class RunSession {
     if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
   }
 
-  /** Changes the focus that value labels, phones and the verdict refer to, keeping the run. */
+  /** Changes which service and key the map, the clients' phones and the verdict show, keeping the run. */
   lookAt(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.lookAt(shown);
     this.store.setState({ scenario, mode: mainService(scenario).mode });
-    // Request the current frame again.
     this.view.settledAt = -1;
   }
 
@@ -293,7 +300,6 @@ export class RunSession {
       this.pacing.settle();
     }
     if (!this.settled) this.client.ask(this.playhead, this.view.seek !== null);
-    // Commit immediately once the run has settled.
     if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasNews && this.settled)) this.commit({});
   }
 
@@ -311,7 +317,6 @@ export class RunSession {
     if (this.rewindMs === 0) this.commit({ rewinding: false });
   }
 
-  /** Shows a progress indicator when a seek takes noticeably long. */
   private reportSlowSeek(elapsedMs: number): void {
     if (this.rewindMs > 0 || !this.view.seek?.tick(elapsedMs)) return;
     if (this.store.getState().replaying !== null) return;
@@ -321,7 +326,8 @@ export class RunSession {
   private advance({ gate: asked, hold, ahead }: Limits): void {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
-    // Right after an intervention or a load there is no lookahead yet, so the speed is unknown.
+    // Also wait while the worker has sent no preview of upcoming events, as right after an intervention or a load:
+    // the speed depends on it.
     if (!playing || hold || this.view.seek || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
@@ -380,7 +386,6 @@ export class RunSession {
     this.reports.onIntervened();
   }
 
-  /** Writes the slowly changing state to the store. */
   private commit(more: Partial<State>): void {
     this.sinceCommitMs = 0;
     const { checkpoint, view } = this;

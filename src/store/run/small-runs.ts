@@ -4,20 +4,20 @@ import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
 import type { LinkBranch } from '../../share/link.ts';
 import type { App } from '../state/app.ts';
-import type { Panel } from '../state/state.ts';
+import type { PanelId } from '../state/state.ts';
 import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 
 export interface SmallRun {
   readonly run: Run;
   /** Start time. Defaults to just after the first election. */
   readonly from?: Micros;
-  readonly panel?: Panel;
+  readonly panel?: PanelId;
   readonly branches?: readonly LinkBranch[];
 }
 
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
-/** A run of the Mumbai playground: a ₹600 wallet, with BKC as leader. `settings` are keyed by path. */
+/** A run of the Mumbai playground: a ₹600 wallet, with the BKC site as leader. `settings` are keyed by path. */
 export const mumbaiRun = (
   mode: Mode,
   interventions: Intervention[],

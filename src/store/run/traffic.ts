@@ -13,8 +13,8 @@ export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 
 const SIZE = 'crowd.size';
 
 /**
- * Declined payments have no write latency to measure. The default balance lasts under light traffic, but heavy
- * traffic would empty the busiest wallet after 100 s.
+ * Starting wallet balance under heavy traffic, which would empty the busiest default wallet after 100 s. Payments
+ * would then be declined and leave no write latency to measure.
  */
 const HEAVY_BALANCE = 500_000;
 

@@ -1,6 +1,6 @@
 /**
- * View model of the Tunable panel: the settings as they are or would be in that mode, the mode's defaults, and the
- * resulting quorums. Lazy-loaded with the panel.
+ * View model of the panel for Tunable mode (user-chosen quorums): the settings as they are or would be in that
+ * mode, the mode's defaults, and the resulting quorums. Lazy-loaded with the panel.
  */
 import {
   quorumAnalysisOf,
@@ -33,14 +33,20 @@ export interface ModeValues {
   readonly 'dynamo.stamp': 'coordinator' | 'client';
 }
 
-/** Where a value comes from: the mode's preset, upstream defaults, the scenario or the user (`hand`). */
+/**
+ * Where a value comes from: the mode's preset (`rule`), the real systems' defaults (`shipped`), the scenario
+ * (`service`) or the user (`hand`).
+ */
 export type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
 export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** The current mode. `rule` is the mode that these values belong to, selected when one is changed. */
+  /**
+   * The current mode. `rule` is the mode that the values shown belong to; changing one of them switches the run to
+   * that mode.
+   */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -54,7 +60,7 @@ export interface Tunable {
   readonly patience: ClientTimeouts;
 }
 
-/** The phones' deadline and retry count. Each is null if the phones differ. */
+/** The deadline and retry count of the user-driven clients. Each is null if those clients differ in it. */
 export interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;
@@ -133,7 +139,7 @@ function valuesOf(scenario: Scenario, id: string): ModeValues {
   };
 }
 
-/** The key that the phones use, or else the service's first key. */
+/** The key that the user-driven clients use, or else the service's first key. */
 function phoneKey(scenario: Scenario, service: string): string {
   const phone = scenario.clients.find((client) => client.service === service && client.key);
   return phone?.key ?? Object.keys(scenario.services[service]?.initial ?? {})[0] ?? '';
@@ -156,7 +162,6 @@ const BY_REGION: readonly ConsistencyLevelName[] = [
   'EACH_QUORUM',
   'LOCAL_SERIAL',
 ];
-/** Replica counts of the levels that name a fixed number. */
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
 /** The consistency levels that are meaningful for this placement, plus those currently set. */
@@ -192,7 +197,7 @@ function clientTimeoutsOf(
   };
 }
 
-/** The changes that reset the mode's settings, the replica count and the phones' timeouts. */
+/** The changes that reset the mode's settings, the replica count and the user-driven clients' timeouts. */
 export function resetOf({ service, patience }: Tunable): SettingChange[] {
   return [
     ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(service, field)),

@@ -1,6 +1,6 @@
 /**
- * Applies Tunable mode's options as run settings, so that links carry them: setting, resetting, and parking them
- * while another mode is active.
+ * Applies Tunable mode's options as run settings, so that links carry them. Covers setting and resetting them, and
+ * putting them aside ("parking") while another mode is active.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -24,8 +24,8 @@ export const MODE_FIELDS = [
 export type ModeField = (typeof MODE_FIELDS)[number];
 
 /**
- * Fields for a key's replica count, overall or per region. They belong to the system rather than the mode, so they
- * survive a mode change.
+ * Fields for a key's replica count, overall or per region. They describe the deployment rather than the mode, so
+ * they survive a mode change.
  */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
@@ -33,7 +33,6 @@ export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
   `services.${service}.${field}`;
 
-/** Splits settings into this service's mode fields and the rest. */
 export function split(settings: Settings, service: string): { rule: Settings; rest: Settings } {
   const paths = new Set(MODE_FIELDS.map((field) => modeFieldPath(service, field)));
   return {
@@ -51,7 +50,6 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
   ];
 }
 
-/** Matches the path of an injected-bug setting. */
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /** Clearing a bug setting also removes bugs written in an inline scenario, which nothing else could disable. */
@@ -69,7 +67,10 @@ function withoutBugs(
   return right;
 }
 
-/** Matches a payment switch's breaker, capacity or limit path. Captures the service, field and bank. */
+/**
+ * Matches the setting path of a payment service's circuit breaker, capacity or rate limit. Captures the service,
+ * field and bank.
+ */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /** Removes cleared breaker, capacity and limit fields from an inline scenario, as they have no "off" value. */
@@ -101,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * The run in another mode. Tunable's settings are parked on leaving it, since they could make AP reject requests,
- * and restored on returning.
+ * The run in another mode. On leaving Tunable mode its settings are put aside (`parked`), since they could make AP
+ * reject requests; on returning they are restored.
  */
 export function switched(
   before: Run,
@@ -128,7 +129,7 @@ export function switched(
   return { run: { ...run, mode, settings: [...rest, ...parked] }, parked: [] };
 }
 
-/** Applies setting changes, first switching the focused service to `mode` if one is given. */
+/** Applies setting changes, first switching the displayed service to `mode` if one is given. */
 export function tuned(
   { run, parked }: Switched,
   changes: readonly SettingChange[],

@@ -18,7 +18,6 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
   'set',
 ]);
 
-/** Builds the 'undone' notice, with the intervention's kind and its client, links or amount. */
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
   // Several simultaneous interventions come from "Repair all", or from a link or file, where they can be anything.
@@ -32,7 +31,6 @@ export function undoneNotice(interventions: readonly Intervention[]): Notice {
   return { key: 'undone', parameters: about(act), action: 'redo' };
 }
 
-/** Builds the 'undone' notice for a change to the whole run. */
 export function changeUndone({ kind, before, after }: RunChange): Notice {
   const { mode, settings } = after.run;
   const rule = settings.findLast(({ path }) => path.endsWith('.mode'))?.value ?? mode;

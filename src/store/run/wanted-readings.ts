@@ -1,13 +1,16 @@
-/** The readings that mounted components want of one run, and when to ask its worker for them again. */
+/**
+ * Tracks the named metrics (`Reading`) that mounted components subscribe to, and when to request them from the
+ * worker.
+ */
 import type { Micros } from '../../engine/index.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 
-/** Of screen time, between two requests while the run plays. */
+/** Minimum wall-clock time between requests during playback. */
 const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
-  /** One entry for each request, so that a reading stays while any component wants it. */
+  /** One entry per subscription, so that a metric stays listed until its last subscriber leaves. */
   private readonly wanted: string[] = [];
   private askedAt: Micros | null = null;
 
@@ -20,12 +23,12 @@ export class WantedReadings {
     this.forget();
   }
 
-  /** The values that are known are of another run. */
+  /** Call when the run changes, to force a new request. */
   forget(): void {
     this.askedAt = null;
   }
 
-  /** What to ask now, if anything: twice a second while the run plays, at once where it stands. */
+  /** The query to send now, or null. Throttled during playback; immediate when paused. */
   due({
     playhead,
     playing,

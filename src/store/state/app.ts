@@ -7,7 +7,6 @@ import type { Frame } from '../../worker/shared/frame.ts';
 import type { Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
 
-/** Frame types, re-exported for renderers. */
 export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/shared/frame.ts';
 
 export interface App {
@@ -21,10 +20,7 @@ export interface App {
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;
   /** One App per compared run in `State.comparedRuns`. */
   readonly comparedApps: () => readonly App[];
-  /** Starts the clock and the worker. */
   readonly start: () => void;
-  /** Saves the run, the playhead and the preferences. */
   readonly save: () => void;
-  /** Stops the clock and the worker, and saves. */
   readonly stop: () => void;
 }

@@ -6,7 +6,7 @@ import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
 export interface RunVersion {
   readonly run: Run;
-  /** Tunable mode's settings, parked while another mode is active. */
+  /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];
   readonly playhead: Micros;
   /** The furthest time played, where the timeline ends. */
@@ -16,7 +16,7 @@ export interface RunVersion {
 }
 
 export interface RunChange {
-  /** 'shown' groups the changes that the page made by itself for a demonstration. */
+  /** What changed. 'shown' groups the changes that the page made by itself during a scripted demo. */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;
   readonly after: RunVersion;
@@ -38,7 +38,10 @@ export interface UndoStep {
 const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
-/** Mode, settings and seed changes keep the current playhead and frontier; others restore their own. */
+/**
+ * Undoing or redoing a mode, settings or seed change keeps the current playhead and furthest time played. Other
+ * changes restore the times saved with them.
+ */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;

@@ -1,5 +1,4 @@
-/** The header's navigation targets and their URLs. */
-import type { Panel, State } from './state.ts';
+import type { PanelId, State } from './state.ts';
 
 /** Panels that act as pages, mapped to their query parameter. Each gets its own history entry. */
 export const PAGES = {
@@ -10,11 +9,12 @@ export const PAGES = {
 } as const;
 export type PagePanel = keyof typeof PAGES;
 
-/** The playground's maps, mapped to the query parameter that starts each fresh. */
+/** The maps available for free play, each with the URL query parameter that starts a fresh run on it. */
 export const PLAYGROUNDS = { mumbai: 'playground', india: 'india' } as const;
 export type Playground = keyof typeof PLAYGROUNDS;
 
-export const isPage = (panel: Panel | null): panel is PagePanel => panel !== null && panel in PAGES;
+export const isPage = (panel: PanelId | null): panel is PagePanel =>
+  panel !== null && panel in PAGES;
 
 function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, string>>): Id | null {
   const query = new URLSearchParams(search);
@@ -24,11 +24,11 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
 export const pageIn = (search: string): PagePanel | null => namedIn(search, PAGES);
 export const playgroundIn = (search: string): Playground | null => namedIn(search, PLAYGROUNDS);
 
-/** True for a playground map. The other built-in scenarios script their own clients. */
+/** True if the run uses one of the free-play maps. The other built-in scenarios have scripted clients. */
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The current playground map. Null in the opening, a lesson, a system or a custom scenario. */
+/** The current free-play map. Null in the guided intro, a lesson, a case study or a custom scenario. */
 export function playgroundOf({ run, openingStep, lesson }: State): Playground | null {
   return isPlayground(run) && openingStep === null && lesson === null
     ? (run.scenario as Playground)

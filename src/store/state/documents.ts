@@ -1,7 +1,6 @@
-/** State and actions for opening and sharing runs as links and files. */
 import type { Micros, Run } from '../../engine/index.ts';
 import type { LessonPlace, Lock } from '../../share/link.ts';
-import type { Panel } from './panels.ts';
+import type { PanelId } from './panels.ts';
 
 export type { LessonPlace, Lock } from '../../share/link.ts';
 
@@ -21,7 +20,6 @@ export interface ShareLinkOptions {
   readonly playing?: boolean;
   readonly lock?: Lock;
   readonly language?: boolean;
-  /** Whether to include saved branches. */
   readonly branches?: boolean;
 }
 
@@ -32,39 +30,33 @@ export interface ShareLinkResult {
   readonly leftOut: number;
 }
 
-/** Where the run came from, and what the user may do with it. */
 export interface DocumentState {
-  /** The title that the run's sender gave it. `lock` is the sender's restriction. */
+  /** The title that the sender of a shared link gave the run. `lock` says whether the sender made it read-only. */
   readonly title: string | null;
   readonly lock: Lock;
   /** The run from a shared link, while its banner shows: until played from the start, dismissed or left. */
   readonly sent?: Run | null;
-  /** The open lesson and step. */
   readonly lesson: LessonPlace | null;
   /** During a lesson step: the time at which playback stops. Interventions are blocked while set. */
   readonly stopAt: Micros | null;
-  /** True if the app is embedded in another page. */
   readonly embedded: boolean;
 }
 
-/** Actions that open and share runs. */
 export interface DocumentActions {
   /**
-   * Opens a link fragment. On invalid input, sets `notice` and keeps the current run. With `story`, plays at once
-   * and shows that text, opening `panel` if given.
+   * Opens a link fragment. On invalid input, sets `notice` and keeps the current run. If `story` is given, starts
+   * playing at once with that text as a caption, and opens `panel` if given.
    */
-  readonly openLink: (fragment: string, story?: string, panel?: Panel) => void;
+  readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;
-  /** The same, but Undo leads back. */
+  /** Like `showRun`, but can be undone. */
   readonly openRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
   /** Reads and opens a file. An oversized file is rejected without being read. */
   readonly openTextFile: (file: TextFile) => Promise<void>;
-  /** Builds a share link for the current run and playhead. */
   readonly link: (choice: ShareLinkOptions) => ShareLinkResult;
   /** Dismisses the shared-link banner, and plays the run from its start if `play` is true. */
   readonly playSent: (play: boolean) => void;
-  /** Removes a shared run's lock, so that the user can change it. */
   readonly unlock: () => void;
 }

@@ -1,10 +1,9 @@
-/** State types for panels and notices. */
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
-import type { Panel } from './panels.ts';
+import type { PanelId } from './panels.ts';
 
-export type { Panel } from './panels.ts';
+export type { PanelId } from './panels.ts';
 
 /** A toast message: an i18n key and its parameters. */
 export interface Notice {
@@ -13,11 +12,14 @@ export interface Notice {
   /** The toast's optional action button. */
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
-  /** The intervention that the notice describes. Its text is lazy-loaded with "Break more". */
+  /**
+   * The intervention that the notice describes. Its text is lazy-loaded with the panel of further faults ("Break
+   * more").
+   */
   readonly intervention?: UntimedIntervention;
 }
 
-/** The moment that "See why" shows on the map: how an operation missed a payment. */
+/** The past moment that a violation's "See why" button shows on the map: how an operation missed a payment. */
 export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
@@ -27,10 +29,8 @@ export interface ViolationMoment {
   readonly resume: boolean;
 }
 
-/** The open panel and the current notices. */
 export interface PageState {
-  /** The open panel, or null. Only one is open at a time. */
-  readonly panel: Panel | null;
+  readonly panel: PanelId | null;
   /** Data of the event feed and (`inside`) the inspector. Null while closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
@@ -45,12 +45,10 @@ export interface PageState {
   readonly trouble: Notice | null;
 }
 
-/** Actions for panels and notices. */
 export interface PageActions {
   readonly openPanel: (panel: PageState['panel'], operations?: readonly number[]) => void;
   /** Call when a panel's code fails to download. Closes the panel and shows a notice. */
   readonly cannotOpen: () => void;
-  /** Opens the inspector on this host. */
   readonly inspect: (host: string) => void;
   readonly dismissNotice: () => void;
 }

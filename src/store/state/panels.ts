@@ -4,11 +4,14 @@ export interface PanelDescriptor {
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
   /** Set if the button that opens it is hidden during the opening. */
   readonly freePlayOnly?: true;
-  /** Set if, in a comparison, the panel is about the run that opened it. */
+  /** Set if, in the side-by-side view, the panel is about only the run from which it was opened. */
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** Id of the panel that this one is a view of. Switching between them is not a navigation. */
+  /**
+   * Id of the panel that shows this one as one of its views. Switching between the two does not count as a
+   * navigation.
+   */
   readonly viewOf?: string;
   /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;
@@ -61,18 +64,18 @@ export const PANELS = {
   payments: { ofOneRun: true, modeless: true },
 } as const satisfies Record<string, PanelDescriptor>;
 
-export type Panel = keyof typeof PANELS;
+export type PanelId = keyof typeof PANELS;
 
-export const descriptorOf = (panel: Panel): PanelDescriptor => PANELS[panel];
+export const descriptorOf = (panel: PanelId): PanelDescriptor => PANELS[panel];
 
-/** The panel that hosts this one as a view, or the panel itself. */
-export function panelOf(panel: Panel): Panel {
-  return (descriptorOf(panel).viewOf as Panel | undefined) ?? panel;
+/** The panel that shows this one as one of its views, or else the panel itself. */
+export function panelOf(panel: PanelId): PanelId {
+  return (descriptorOf(panel).viewOf as PanelId | undefined) ?? panel;
 }
 
 const is =
   (what: 'ofOneRun' | 'modeless') =>
-  (panel: Panel | null): boolean =>
+  (panel: PanelId | null): boolean =>
     panel !== null && what in PANELS[panel];
 export const isOfOneRun = is('ofOneRun');
 export const isModeless = is('modeless');

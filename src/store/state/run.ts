@@ -1,4 +1,3 @@
-/** State and actions for the current run. */
 import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
@@ -12,16 +11,14 @@ export interface SettingChange {
   readonly value: Setting['value'] | null;
 }
 
-/** How many background clients send requests. */
 export type TrafficLevel = 'off' | 'light' | 'heavy';
 
 export interface Switched {
   readonly run: Run;
-  /** Tunable mode's settings, parked while another mode is active. */
+  /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];
 }
 
-/** The current run and its undo history. */
 export interface RunState {
   readonly run: Run;
   readonly scenario: Scenario;
@@ -31,9 +28,8 @@ export interface RunState {
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
   /** While a run is replayed to the playhead: its scenario, and its metrics so far. */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
-  /** Tunable mode's settings, parked while another mode is active. */
+  /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];
-  /** Undo and redo stacks of whole-run changes. */
   readonly changes: RunChanges;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
@@ -41,20 +37,18 @@ export interface RunState {
   readonly comparedRuns: readonly Run[];
 }
 
-/** Actions that change the run. */
 export interface RunActions {
-  /** Cuts these links at the playhead. */
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
   /** Applies any other intervention at the playhead. A no-op is rejected with a notice. */
   readonly intervene: (intervention: UntimedIntervention) => void;
-  /** Writes an amount to the focused key: a payment, a like or an announcement, by data type. */
+  /** Writes an amount to the displayed key: a payment, a like or an announcement, depending on its data type. */
   readonly pay: (client: string, amount: number) => void;
   /** Writes a non-numeric change, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;
-  /** Selects the service and key that value labels, phones and the mode switch refer to. */
+  /** Selects the service and key that the map, the clients' phones and the mode switch refer to. */
   readonly lookAt: (shown: NonNullable<Scenario['shown']>) => void;
   /** Replays the same interventions in another mode, up to the same playhead. */
   readonly setMode: (mode: Mode) => void;
@@ -65,9 +59,8 @@ export interface RunActions {
   readonly undo: () => void;
   readonly redo: () => void;
   readonly startAgain: () => void;
-  /** Starts free play on a fresh built-in scenario. */
   readonly openStage: (scenario: Run['scenario']) => void;
-  /** Opens the playground on `map`, or the current one. Mode and traffic carry over between its maps. */
+  /** Opens free play on `map`, or on the current map. Mode and traffic level carry over between the free-play maps. */
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;

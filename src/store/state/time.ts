@@ -1,15 +1,13 @@
-/** State and actions for the playhead, playback speed and saved branches. */
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
 import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
-/** A request to the time machine. */
 export type TimelineRequest =
   /** Subscribes to activity counts for the intervals between these times. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
-  /** Adds readings, each as its JSON, to those that are kept up to date, or removes them. */
+  /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
   /** Steps to the next or previous event of this kind. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
@@ -24,17 +22,16 @@ export type TimelineRequest =
   /** Copies an intervention from another branch into the current run, at the same time. */
   | { readonly kind: 'again'; readonly act: Intervention };
 
-/** Results of the time machine's queries. */
 export interface TimelineResults {
   readonly marks: TimelineCounts | null;
-  /** The result of the last step, until the playhead moves again. */
+  /** The result of the last step to a next or previous event, until the playhead moves again. */
   readonly stepped: Stepped | null;
   /** Id of the branch being compared with. `comparison` holds the differences known so far. */
   readonly beside: number | null;
   readonly comparison: Comparison | null;
-  /** The values of the wanted readings at the playhead, by their JSON. */
+  /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The same for the cases that are wanted, by the JSON of `{casesOf: reading}`. */
+  /** The operations or accounts that make up each subscribed metric, keyed by the JSON of `{casesOf: reading}`. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
@@ -43,11 +40,10 @@ export interface Speed {
   readonly auto: boolean;
   /** Simulated seconds per real second (1/25 = 0.04). During a 300 ms ramp, the target value. */
   readonly factor: number;
-  /** Why this speed was chosen. Selects the label of the speed chip. */
+  /** Why this speed was chosen. Selects the label of the speed button. */
   readonly because: 'hand' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
 
-/** The playhead, and any seek in progress. */
 export interface TimeState {
   readonly playing: boolean;
   readonly playhead: Micros;
@@ -56,7 +52,7 @@ export interface TimeState {
   readonly rewinding: boolean;
   /**
    * Set while seeking. 'blank': nothing is shown yet, as when opening a link. 'slow': the old frame has been
-   * showing for a while. 'bound': like 'slow', but after an undo, which only redo can revert.
+   * showing for a while. 'bound': like 'slow', but the seek follows an undo and so cannot be cancelled.
    */
   readonly replaying: 'blank' | 'slow' | 'bound' | null;
   /** How far the pending seek has been simulated. */
@@ -65,21 +61,19 @@ export interface TimeState {
   readonly frontier: Micros;
   /** Saved branches, newest last. */
   readonly branches: readonly Branch[];
-  /** Null until the time machine is first used. */
+  /** Results of timeline navigation (steps, activity counts, branch comparison). Null until that is first used. */
   readonly timelineResults: TimelineResults | null;
   /** The playhead before the user seeked back, or null if they have not. */
   readonly cameFrom: Micros | null;
 }
 
-/** Playback and seeking actions. */
 export interface TimeActions {
   readonly play: (playing: boolean) => void;
   readonly step: (direction: 1 | -1) => void;
   /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
-  /** Steps through the run, and opens, names and compares saved branches. */
   readonly requestTimeline: (trip: TimelineRequest) => void;
-  /** Returns from the moment that "See why" showed. */
+  /** Returns from the past moment that a violation's "See why" button showed. */
   readonly leaveMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;

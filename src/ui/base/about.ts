@@ -1,4 +1,4 @@
-/** Adapts the messages to the focused data type, so that a station board says minutes rather than rupees. */
+/** Adapts the page's text to the displayed key's data type, so that a station board says minutes rather than rupees. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -15,7 +15,10 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/** The kind with the same acts and no unit, so that no panel calls a teacher's runs minutes. */
+/**
+ * The equivalent kind of value without a unit, so that the numbers in a user-defined case study are not labelled
+ * as minutes.
+ */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 
@@ -40,7 +43,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
   const clock = holdsTime && kept === 'board' ? system?.record.clock : undefined;
   const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
-  // `words` is null if they could not be fetched.
+  // `words` is null if the messages failed to load.
   const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
   useEffect(() => {
     if (kept === 'rupees') return undefined;

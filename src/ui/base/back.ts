@@ -1,16 +1,19 @@
 /**
  * Makes the browser's Back close overlays, newest first, before returning to the previous run, and Forward reopen
- * a panel. Each overlay has a history entry above the run's (store/app/browser-history.ts). Entries are only
- * counted, so closing any overlay manually removes the top one.
+ * a panel. Each open overlay adds a history entry above the run's (store/app/browser-history.ts). Entries are not
+ * tied to particular overlays, so closing any overlay manually removes the top entry.
  */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** Number of open overlays that persist across visits: comparison and presenter view. */
+  /** Number of open overlays that stay open on navigation to another page: the side-by-side view and presenter view. */
   readonly lasting?: number;
-  /** Number of lasting overlays opened before this visit, which therefore have no entry in it. */
+  /**
+   * Number of overlays that were already open when the user navigated to this page, and so have no history entry
+   * here.
+   */
   readonly inherited?: number;
   /** The panel that this entry opened. */
   readonly panel?: string;
@@ -19,20 +22,19 @@ interface Entry {
 interface Open {
   /** Closes the overlay. For a stack of panels, `left` is how many stay open. */
   readonly close: (left: number) => void;
-  /** One history step for each panel in the stack. */
+  /** The panels stacked in this overlay. Each takes one history entry. */
   readonly panels: readonly (string | undefined)[];
   readonly reopen?: (panel: string) => void;
 }
 
 const entry = (): Entry => (history.state as Entry | null) ?? {};
 
-/** Number of history entries between the current one and its run's. */
+/** Number of history entries that overlays have added above the entry for the current run. */
 export const above = (): number => entry().above ?? 0;
 
-/** Number of overlay steps open at the current entry. */
+/** Number of open overlays and stacked panels that the current history entry accounts for. */
 const counted = (): number => above() + (entry().inherited ?? 0);
 
-/** Open overlays, in the order that they were opened. */
 const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel on Forward. Set once the first panel has been opened. */
@@ -67,16 +69,19 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Another visit restores its own comparison, and stays in presenter view.
+  // Back only closes overlays within one page visit. Another visit restores its own side-by-side view, and
+  // presenter view stays on.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
-  // Forward: the panel's entry already exists and is counted once the panel opens.
+  // The user pressed Forward, so reopen the panel. Its history entry already exists and is counted once the panel
+  // opens.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
     return;
   }
-  // The URL determines what another visit shows, and the old visit's panels are already closed.
+  // After navigating to another page visit, close nothing here: its URL determines what it shows, and the old
+  // visit's panels are already closed.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

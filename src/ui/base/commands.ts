@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { PANELS } from '../../store/state/panels.ts';
-import type { Panel } from '../../store/state/state.ts';
+import type { PanelId } from '../../store/state/state.ts';
 import { oneWayCutBlock, MODES } from '../../engine/index.ts';
 import { currentMode } from '../../store/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../../render/view.ts';
@@ -16,7 +16,6 @@ import { toggleSideBySide } from './side-by-side.ts';
 interface KeyContext {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
-  /** The focused element. */
   readonly target: Element | null;
 }
 
@@ -39,8 +38,8 @@ const ZOOM = 1.5;
 const PAN = 0.2;
 
 /**
- * A handler that changes the map view. Arrows and Home are left to the browser when not zoomed in, and in form
- * fields.
+ * Builds a key handler that zooms or pans the map. Arrows and Home are left to the browser when the map is not
+ * zoomed in, and in form fields.
  */
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
@@ -138,13 +137,12 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
   { says: 'escape', shown: 'escape' },
 ];
 
-/** Shortcuts that toggle a panel. */
-export const PANEL_KEYS: readonly (readonly [key: string, panel: Panel])[] = Object.entries(
+export const PANEL_KEYS: readonly (readonly [key: string, panel: PanelId])[] = Object.entries(
   PANELS,
-).flatMap(([panel, known]) => ('key' in known ? [[known.key, panel as Panel] as const] : []));
+).flatMap(([panel, known]) => ('key' in known ? [[known.key, panel as PanelId] as const] : []));
 
 const toggles =
-  (panel: Panel): KeyHandler =>
+  (panel: PanelId): KeyHandler =>
   ({ app: { store, actions } }) =>
     actions.openPanel(store.getState().panel === panel ? null : panel);
 

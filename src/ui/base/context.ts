@@ -1,4 +1,3 @@
-/** React context for all components: the app, the messages and the UI-only state. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
@@ -13,11 +12,11 @@ import type { Screen } from './screen.ts';
 
 export interface ShellContext {
   readonly app: App;
-  /** Side by side: this run's position from the left, counted from 1. Absent for the first. */
+  /** In a comparison, this run's 1-based position from the left. Undefined for the first run. */
   readonly runIndex?: number;
-  /** Side by side: the page's own run, where `app` may be another. */
+  /** In a comparison, the main run's app; `app` may belong to a compared run. */
   readonly page?: App;
-  /** The system that the run belongs to, with its text in the current language. */
+  /** The case study that the run belongs to, with its text in the current language. */
   readonly system?:
     | {
         readonly record: ShownRecord;
@@ -31,7 +30,7 @@ export interface ShellContext {
   readonly words: Messages;
   /** The kind of value that `words` describe, if it is not money. */
   readonly kept?: ValueKind;
-  /** Those words are on their way: nothing is said meanwhile. */
+  /** True while the text for the displayed key's kind of value is loading; show no text meanwhile. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
@@ -42,7 +41,6 @@ export interface ShellContext {
 
 export const Shell = createContext<ShellContext | null>(null);
 
-/** Throws if used outside the Shell provider, which is a programming error. */
 export function useShell(): ShellContext {
   const shell = use(Shell);
   if (!shell) throw new Error('outside the shell');

@@ -1,7 +1,6 @@
-/** A system's choices and sliders on the page: their names, and choosing one. */
 import { useEffect, useMemo } from 'react';
 import { changesTo, comparedChoices, optionInForce, slidersOf } from '../../store/run/choices.ts';
-import type { Chosen, Control, Option } from '../../store/run/choices.ts';
+import type { Chosen, Control, ControlOption } from '../../store/run/choices.ts';
 import { currentMode } from '../../store/run/main-service.ts';
 import type { App } from '../../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
@@ -12,20 +11,22 @@ import { useSystems } from './systems.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
 
-export const textOf = ({ system }: Pick<Naming, 'system'>, key: string): string | undefined =>
-  system && Object.hasOwn(system.text, key) ? system.text[key] : undefined;
+export const systemMessage = (
+  { system }: Pick<Naming, 'system'>,
+  key: string,
+): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
 
-export function labelOf(shell: Naming, { slider }: Control, { id, mode }: Option) {
+export function labelOf(shell: Naming, { slider }: Control, { id, mode }: ControlOption) {
   const key = slider === null ? `choice.${id}` : `slider.${slider}.${id}`;
   const usual = mode && shell.words.rules[mode];
   return {
-    name: textOf(shell, key) ?? usual?.term ?? id,
-    gloss: textOf(shell, `${key}.gloss`) ?? usual?.name,
+    name: systemMessage(shell, key) ?? usual?.term ?? id,
+    gloss: systemMessage(shell, `${key}.gloss`) ?? usual?.name,
   };
 }
 
-/** Replays the run with the same interventions. */
-export function choose({ store, actions }: App, control: Control, option: Option): void {
+/** Selects a mode, strategy or slider position, and replays the run with the same interventions. */
+export function choose({ store, actions }: App, control: Control, option: ControlOption): void {
   const state = store.getState();
   const [changes, mode] = changesTo(control, option, state);
   const isModeOnly = changes.every(
@@ -35,12 +36,12 @@ export function choose({ store, actions }: App, control: Control, option: Option
   else actions.tune(changes, mode);
 }
 
-export function useOptionInForce(control: Control): Option | undefined {
+export function useOptionInForce(control: Control): ControlOption | undefined {
   const id = useApp((state) => optionInForce(control, state)?.id);
   return control.options.find((option) => option.id === id);
 }
 
-/** The key M steps through these options, and S compares the system's choices. */
+/** Binds the M key to cycle through these options, and S to show the case study's modes or strategies side by side. */
 export function useChoiceKey(control: Control): void {
   const { app, screen, system } = useShell();
   useEffect(() => {
@@ -62,12 +63,12 @@ export function useComparedChoices(): Control {
 
 export interface RunName {
   readonly name: string;
-  /** Undefined: it is named by its mode alone. */
+  /** Extra text beside the run's name. Undefined if the mode alone names the run. */
   readonly detail: string | undefined;
 }
 
-/** Names a run by its choice, or by its sliders' steps where only those set it apart from the others. */
-export function runName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
+/** Names a run by its mode or strategy, or by its slider values if only those distinguish it from the other runs. */
+export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);
   const differs = (control: Control): boolean =>
@@ -89,9 +90,9 @@ export function runName(shell: Naming, run: Chosen, all: readonly Chosen[]): Run
 export function useRunName(): RunName {
   const shell = useShell();
   const all = useSystems();
-  // Each run's store changes whenever the page's does, so one subscription sees them all.
+  // Every compared run's store changes with the main store, so one subscription covers them all.
   const nameOf = (run: Chosen): RunName =>
-    runName(
+    comparedRunName(
       shell,
       run,
       all.map(({ store }) => store.getState()),

@@ -1,4 +1,3 @@
-/** A read-only text field with Copy and Share buttons. Falls back to selecting the text. */
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 

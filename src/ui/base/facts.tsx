@@ -1,9 +1,7 @@
-/** Small tables shared by the inspector and the model card. */
 import type { ReactNode } from 'react';
 
 export type Fact = readonly [label: string, value: ReactNode];
 
-/** Two columns that a screen reader reads as a table with row headers. */
 export function FactTable({
   caption,
   facts,
@@ -26,7 +24,6 @@ export function FactTable({
   );
 }
 
-/** A table with column headers, in which each row's first cell is its row header. */
 export function RowTable({
   caption,
   heads,

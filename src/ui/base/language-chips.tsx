@@ -1,4 +1,3 @@
-/** Language picker. Each language is labelled with its native name. */
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
@@ -48,7 +47,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
 }
 
 /**
- * A chip backed by a native radio or checkbox, which records a press until the script loads
+ * A button backed by a native radio or checkbox, so that a press made before the script loads is remembered
  * (`page/top/early-presses.ts`).
  */
 export function EarlyPress(props: {

@@ -1,4 +1,3 @@
-/** Lazy-loads code and messages along with the part of the page that needs them. */
 import { useEffect, useState } from 'react';
 import type { ValueKind } from '../../i18n/datatypes/record.ts';
 import type { Language } from '../../i18n/load.ts';
@@ -10,7 +9,7 @@ export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** Messages depend on both the language and the kind of value in focus. */
+/** The text in a chunk depends on both the language and the displayed key's kind of value. */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {

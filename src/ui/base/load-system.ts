@@ -1,4 +1,4 @@
-/** Finds the system that a scenario belongs to. Loaded on demand, because it holds every built-in record. */
+/** Finds the case study that a scenario belongs to. Loaded on demand, because it imports every built-in case study. */
 import type { Run } from '../../engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
@@ -34,7 +34,6 @@ export async function loadSystem(
 
 export type Texts = Readonly<Record<string, SystemText>>;
 
-/** The text of every built-in scenario and system, by its name. */
 export async function loadTexts(language: ShellContext['language']): Promise<Texts> {
   const texts = BUILT_IN_SYSTEMS.map(
     async ({ scenario: { name } }) => [name, await loadText(name, language)] as const,

@@ -4,10 +4,10 @@ import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import type * as Names from './system-names.ts';
 import type { ShellContext } from './context.ts';
 
-/** Gives the catalogue the names of the system on screen. */
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Fetched beside the system, not after it, so that no id is shown meanwhile.
+  // The code for a case study's display names is loaded in parallel with the case study, so that raw ids are never
+  // shown.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {

@@ -1,4 +1,3 @@
-/** The default action of a phone's button: pay, announce or like, or read for read-only clients. */
 import type { Scenario } from '../../engine/index.ts';
 import { CHANGES, focusOf } from '../../store/run/focus.ts';
 import type { StoredValueKind } from '../../store/run/focus.ts';
@@ -13,13 +12,19 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   board: [1, 2, 5, 9, 10, 20],
   seats: [1, 2, 4, 6],
 };
-/** From below a replica's share of a ledger to beyond a terminal's floor limit. */
+/**
+ * Payment amounts that span both limits: from below a replica's share of a balance to above a card terminal's
+ * offline limit.
+ */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
-/** The last is more than the built-in accounts have. */
+/** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
 const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
-/** Default amount index of the first two phones. They differ so that the two sides diverge visibly. */
+/**
+ * Index of the default amount for each of the first two user-driven clients. The amounts differ, so that the two
+ * sides of a partition diverge visibly.
+ */
 const FIRST = [4, 3];
 
 type AppView = Pick<App, 'store' | 'frame'>;
@@ -37,7 +42,10 @@ export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): reado
   return amountsOfView(screen, scenario) ?? usual;
 }
 
-/** Each amount for each payee: the other phones, the last first, or else other keys of the service. */
+/**
+ * The transfers that a client can make: every amount to every payee. Payees are the other user-driven clients in
+ * reverse order, or else the service's other keys.
+ */
 export function transfersOf(scenario: Scenario, screen: Screen, client: string) {
   const { clients, services } = scenario;
   const amounts = amountsOfView(screen, scenario) ?? TRANSFERS;
@@ -50,7 +58,7 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The index of the chosen transfer, if it is still offered. */
+/** The chosen transfer's index, or the default if it is no longer offered. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -59,8 +67,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount on a phone's button. In a comparison, the default is capped at the replica's balance, because "not
- * enough money" is the same reply in every mode.
+ * The amount on the pay button of a client's phone. In the side-by-side view the default is capped at the
+ * replica's balance, because "not enough money" would be the same reply in every mode.
  */
 export function offeredAmount(
   { store, frame }: AppView,
@@ -81,11 +89,11 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // The amounts differ and together exceed the balance, so that the two sides diverge.
+  // Cap at the whole balance for the first client and half for the second. The amounts then differ and together
+  // exceed the balance, so the two sides diverge.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 
-/** Performs the default action of the phone's button. */
 export function press(
   app: AppView & Pick<App, 'actions'>,
   screen: Screen,

@@ -1,4 +1,3 @@
-/** A control's options as the browser's own list. */
 import type { Control } from '../../store/run/choices.ts';
 import { useShell } from './context.ts';
 import { choose, labelOf, useOptionInForce } from './controls.ts';

@@ -1,4 +1,3 @@
-/** Toggles the dashed lines that show the other mode's metrics. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useActions, useApp, useMessages } from './context.ts';

@@ -1,4 +1,3 @@
-/** Shows progress while the worker replays to another time or run, with a button to cancel. */
 import { useShallow } from 'zustand/shallow';
 import { useActions, useApp, useMessages } from './context.ts';
 import './replay.css';

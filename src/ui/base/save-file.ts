@@ -1,5 +1,3 @@
-/** Saves a blob as a file download. */
-
 /** Delay before revoking the URL: some browsers read it only after the click or the save dialog. */
 const REVOKE_DELAY_MS = 60_000;
 

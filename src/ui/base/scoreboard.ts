@@ -1,11 +1,11 @@
-/** The scoreboard of the view on screen: the system's, else what its kind of data calls for. */
+/** Default scoreboard metrics for the displayed data type, used if the case study defines none. */
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { viewIn } from '../../store/run/choices.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { Focus } from '../../store/run/focus.ts';
 import type { ControlMessages } from '../../i18n/controls/en.ts';
 import { useApp, useShell } from './context.ts';
-import { textOf } from './controls.ts';
+import { systemMessage } from './controls.ts';
 
 const usualReadings = ({ service }: Focus) =>
   ({
@@ -28,7 +28,7 @@ export function useScoreboard(says: ControlMessages['cases'] | undefined): {
   const scenario = useApp((state) => state.scenario);
   const rows = record && (viewIn(record, scenario)?.scoreboard ?? record.scoreboard);
   if (rows) {
-    const labelOf = (name: string): string => textOf(shell, `reading.${name}`) ?? name;
+    const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
   const looked = focusOf(scenario);

@@ -1,4 +1,3 @@
-/** UI-only state, such as the amounts on the phones' buttons, the open panel section and the map view. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { View } from '../../engine/internal.ts';
@@ -6,7 +5,6 @@ import { WHOLE } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
 
-/** The faults panel's selection: the open section, and the last replica and link chosen. */
 export interface FaultSelection {
   readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
   readonly host: string | null;
@@ -14,37 +12,46 @@ export interface FaultSelection {
 }
 
 export interface Screen {
-  /** Client id -> amount that its button pays or announces. Defaults to the first amount offered. */
+  /**
+   * Client id -> amount that the button on that client's phone pays or announces. Defaults to the first amount
+   * offered.
+   */
   readonly amounts: Readonly<Record<string, number>>;
   /** The views of the system on screen, which may say what the phones offer. */
   readonly views?: readonly View[] | undefined;
   /** The prices that the viewer has edited, by the system's name and then the reading's. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** By client id, which of its transfers a phone's button makes. */
+  /** Client id -> index of the transfer that the button on that client's phone makes. */
   readonly transfers?: Readonly<Record<string, number>>;
   /** The section of the measurements to bring into view. */
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
-  /** Client ids shown on the two phone cards when there are more than two phones. '' means the default. */
+  /**
+   * Ids of the two clients whose phones are shown, when there are more than two to choose from. '' means the
+   * default.
+   */
   readonly cards: readonly [first: string, second: string];
-  /** The phone that was chosen last, and the latest operation at that time: a newer one takes the trail over. */
+  /**
+   * The client that the user last selected. The page lists its payment's calls to other services until an
+   * operation newer than `since` starts.
+   */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
-  /** Result of the presentation remote's last step, shown in place of the caption. */
+  /** Description of the event that the presentation remote last stepped to, shown in place of the caption. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly drawing: boolean;
   readonly aim: FaultSelection;
-  /** The host whose value label is highlighted during a demo. */
+  /** The host whose value label on the map is highlighted during a scripted demo. */
   readonly look: string | null;
-  /** The try that is playing, and the key of its latest caption; `over`: its ending is on screen. */
+  /** The demonstration being played, with its latest caption key (`say`). `over` is true once its ending shows. */
   readonly showing: {
     readonly id: string;
     readonly say: string | null;
     readonly over: boolean;
   } | null;
-  /** Stands beside the caption; `name` is its accessible name. */
+  /** A button shown beside the caption; `name` is its accessible name. */
   readonly captionButton: {
     readonly label: string;
     readonly name: string;
@@ -52,21 +59,23 @@ export interface Screen {
   } | null;
   /** Set by an open lesson to handle the presentation remote's presses instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /** True if the open lesson has no current or upcoming prediction that the map could give away. */
+  /** True if the open lesson has no current or upcoming prediction question whose answer the map could give away. */
   readonly betSettled: boolean;
-  /** Duration in microseconds of the storm being aimed but not yet released, or null. */
+  /**
+   * While the user is placing the draggable storm that makes links lossy: its duration in microseconds. Otherwise
+   * null.
+   */
   readonly storm: number | null;
-  /** The name of the system or the lesson on screen, for the document's title. */
   readonly subject: string | null;
   /** The glossary entry open over the page, or null. */
   readonly term: Term | null;
-  /** The reading whose cases were asked for last. */
+  /** The name of the metric whose underlying operations were last opened. */
   readonly cases: string | null;
-  /** Single-key shortcuts that the system on screen overrides. */
+  /** Single-key shortcuts that the case study on screen overrides. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
 
-/** The two phones shown as cards: the selected phones, or else the first two. */
+/** The two clients whose phones are shown: the selected ones, or else the first two. */
 export function shownPhones<T extends { readonly client: string }>(
   { cards }: Screen,
   phones: readonly T[],

@@ -1,11 +1,9 @@
-/** Toggles the side-by-side comparison of systems. */
 import type { App } from '../../store/state/app.ts';
 import type { ShellContext } from './context.ts';
 
 export function toggleSideBySide(app: App, system?: ShellContext['system']): void {
   const { compare, cannotOpen } = app.actions;
   if (app.store.getState().comparedRuns.length > 0) compare([]);
-  // The mode-switching code is lazy-loaded on the first press.
   else
     import('./compare-modes.ts').then(
       ({ compareModes }) => compareModes(app, system?.record),

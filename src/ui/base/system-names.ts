@@ -1,4 +1,3 @@
-/** The page's catalogue with the names that a system's text gives to its places, people and services. */
 import type { Scenario } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
@@ -22,7 +21,10 @@ function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = '
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
-/** A renamed place or person does not keep the built-in short form. */
+/**
+ * Drops the renamed ids from a table, so that a place or person renamed by a case study does not keep its built-in
+ * short name.
+ */
 const without = (table: Table, renamed: Table): Table =>
   Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
 

@@ -1,24 +1,23 @@
-/** The system on screen, its sentences, and the values of its readings. */
 import { useEffect, useMemo } from 'react';
-import { PLACEHOLDER, readingsIn } from '../../engine/internal.ts';
+import { PLACEHOLDER, readingsInTemplate } from '../../engine/internal.ts';
 import type { CaseGroup, NamedReading, Readings } from '../../engine/internal.ts';
 import { count, rupees, shortTime } from '../../i18n/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
-export type Values = Readonly<Record<string, number | null>>;
+export type SystemReadingValues = Readonly<Record<string, number | null>>;
 
 const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>> = {
   count,
   rupees,
   ms: (value) => shortTime(value * 1000),
-  // Rounded down, so that 100 % means all.
+  // Rounded down, so that 100 % is shown only if it is exact.
   share: (value) => `${Math.floor(value * 100 + 1e-9)}\u00a0%`,
 };
 
 export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
   value === null ? '—' : FORMATS[unit](value);
 
-/** Has the worker keep these requests up to date while the component is mounted. */
+/** Asks the worker to keep measuring these metrics while the component is mounted. */
 function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
@@ -30,7 +29,7 @@ function useWanted(requests: readonly string[]): void {
   }, [requestTimeline, json]);
 }
 
-/** The cases behind a reading, at the playhead. Null until they are found. */
+/** The operations or accounts that make up a metric, at the playhead. Null until the worker has found them. */
 export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useWanted(reading ? [request] : []);
@@ -40,8 +39,14 @@ export function useCases(reading: NamedReading | undefined): readonly CaseGroup[
   );
 }
 
-/** The values of the readings with these names, by default the system's, at the playhead. Null until all are measured. */
-export function useReadings(names: readonly string[], among?: Readings): Values | null {
+/**
+ * Values of the named metrics at the playhead, as defined in `among` or else by the case study. Null until all are
+ * measured.
+ */
+export function useReadings(
+  names: readonly string[],
+  among?: Readings,
+): SystemReadingValues | null {
   const { system } = useShell();
   const readings = among ?? system?.record.readings ?? {};
   const known = [...new Set(names)].filter((name) => Object.hasOwn(readings, name));
@@ -58,17 +63,20 @@ export function useReadings(names: readonly string[], among?: Readings): Values 
   );
 }
 
-/** The system's sentence with this key, its readings filled in. Null if there is none, or it is not measured yet. */
+/**
+ * The case study's text for this key, with its metric values filled in. Null if the text is missing or they are
+ * not measured yet.
+ */
 export function useSystemText(key: string | undefined): string | null {
   const { system } = useShell();
   const template =
     key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
-  const values = useReadings(template ? readingsIn(template) : []);
+  const values = useReadings(template ? readingsInTemplate(template) : []);
   return template && values ? filled(template, system.record.readings, values) : null;
 }
 
-/** A placeholder that names no reading stays as it is. */
-export function filled(template: string, readings: Readings, values: Values): string {
+/** Fills a template's placeholders with metric values. A placeholder that names no metric stays as it is. */
+export function filled(template: string, readings: Readings, values: SystemReadingValues): string {
   return template.replaceAll(PLACEHOLDER, (whole, name: string, one?: string, other?: string) => {
     const value = values[name];
     if (value === undefined) return whole;

@@ -1,4 +1,3 @@
-/** All systems on screen: the main system, then the compared systems. */
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { App } from '../../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
@@ -14,7 +13,10 @@ export function useSystems(): readonly App[] {
   );
 }
 
-/** Selects a value from all systems' stores and updates when any changes. `select` must return a stable value. */
+/**
+ * Selects a value from the stores of all side-by-side runs, and updates when any changes. `select` must return a
+ * stable value.
+ */
 export function useEverySystem<T>(select: (apps: readonly App[]) => T): T {
   const apps = useSystems();
   const subscribe = useCallback(

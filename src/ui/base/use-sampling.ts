@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createSampling } from '../../store/jobs/sampling.ts';
 import type { Sample, Sampling } from '../../store/jobs/sampling.ts';
 
-/** What was measured last under each name, so that a panel that is opened again has its numbers at once. */
+/** Caches the last batch of measured runs per name, so that a reopened panel shows its numbers immediately. */
 const latest = new Map<string, { readonly key: string; readonly sampling: Sampling }>();
 
 function samplingOf(name: string, samples: readonly Sample[]): Sampling {

@@ -12,11 +12,11 @@ const mayHaveSystem = (scenario: Run['scenario']): boolean =>
     ? scenario !== OPENING_SCENARIO
     : scenario.system !== undefined || Object.values(scenario.services).some(({ keys }) => keys);
 
-/** Adds the system of the run on screen to the context, once it has loaded. */
 export function useWithSystem(shell: ShellContext): ShellContext {
   const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
-  // The worker sends a run's own scenario as a new object with every intervention.
+  // Keep the scenario's identity stable: the worker sends an inline scenario as a new object with every
+  // intervention.
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{ of: Run['scenario']; system: ShellContext['system'] }>();

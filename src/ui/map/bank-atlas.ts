@@ -36,7 +36,8 @@ function placements(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // Isolating a bank does not shade any land.
+  // Remove the banks from the landmasses' hosts, so that cutting off a bank does not shade any land as a partition
+  // side.
   rings: atlas.rings.map((ring) => ({
     ...ring,
     hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),

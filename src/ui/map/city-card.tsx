@@ -1,4 +1,7 @@
-/** Lists the replicas that share one value label: read-only on focus, as buttons once selected. */
+/**
+ * A popup that lists the replicas sharing one value label on the map: read-only on focus, with a button per
+ * replica once selected.
+ */
 import { useEffect, useRef, useState } from 'react';
 import type { Point } from '../../render/geometry.ts';
 import type { SignModel } from '../../render/map-model.ts';
@@ -11,7 +14,6 @@ import './city-card.css';
 const ROW = { shown: 28, picked: 44 } as const;
 const WIDTH = 196;
 const MARGIN = 8;
-/** The card's padding above the first row, in pixels. */
 const PADDING = 6;
 
 const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: 'Ⅱ', crashed: '✕' } as const;
@@ -67,13 +69,11 @@ export function CityPreview({ layout, box, copies }: CardProps) {
   );
 }
 
-/** Anchor point of the replica menu for the given row. */
 const besideRow = ({ x, y }: Point, row: number): Point => ({
   x: x + WIDTH / 2,
   y: y + PADDING + (row + 0.5) * ROW.picked,
 });
 
-/** Wraps a replica's menu actions so that each also closes the card. */
 const closing = (action: MapAction, close: () => void): MapAction => {
   const { more } = action;
   const act = (): void => {
@@ -120,7 +120,6 @@ export function CityCard({
     };
   });
   const corner = cornerOf(layout, box, copies.length * ROW.picked + 2 * PADDING);
-  /** Closes the card and menu and returns the focus to the value label. */
   const back = (): void => {
     const own = document.activeElement
       ?.closest('.map-stage')

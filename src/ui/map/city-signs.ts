@@ -1,4 +1,4 @@
-/** Merges the value labels of a city's replicas: one status lamp each, and the value if all agree. */
+/** Merges the map labels of a city's replicas into one, with a status light per replica and the value if all agree. */
 import type { SignModel } from '../../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
@@ -48,7 +48,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
+  // For services other than the displayed one, show one replica's value and ignore lag: their replicas share a
+  // site and differ for only a millisecond.
   const { value, note, isNegative, cutOff } =
     copies.find((replica) => replica.lamp !== 'crashed') ?? copies[0]!;
   const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);

@@ -1,5 +1,5 @@
 /**
- * Builds the atlas of a scenario in India; lazy-loaded with the country's outline. Hosts in one city fan out
+ * Builds the map layout of a scenario in India; lazy-loaded with the country's outline. Hosts in one city fan out
  * beside it and share a value label. Cables between cities use predefined curves.
  */
 import { ABROAD, ARABIAN_SEA, BOWS, CITY_DRAWINGS, COUNTRY, STATES } from '../../atlas/india.ts';
@@ -16,7 +16,6 @@ import type { SignedAtlas } from './use-atlas.ts';
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
-/** Longitude of the middle of India. */
 const MIDDLE = 80;
 
 /** Minimum span of the map in degrees, enough to recognise the part of the country. */
@@ -58,7 +57,10 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /** True if the site has one host. Its value label then occupies the city's predefined pin position. */
+  /**
+   * True if the site has one host. That host's value label then takes the spot predefined for the city's client
+   * pin.
+   */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
@@ -136,7 +138,8 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    // On a phone the cities' racks and clients fill the space beside a cable.
+    // On a phone screen, curve satellite links further out, because the cities' racks and clients fill the space
+    // beside the cable.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });

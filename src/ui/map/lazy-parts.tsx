@@ -1,4 +1,3 @@
-/** Lazy-loaded parts of the map that the first render does not need. */
 import { useEffect, useState } from 'react';
 import type { ComponentProps } from 'react';
 import { lazyModule } from '../../store/app/lazy-module.ts';
@@ -8,7 +7,6 @@ import type { LazyModule } from '../../store/app/lazy-module.ts';
 export const opened = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
 export const drawnPlates = lazyModule(() => import('./plates.ts'));
-/** Placement of the group labels on a zoomed map. */
 export const closerPlates = lazyModule(() => import('../../render/zoomed-plates.ts'));
 
 /** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */

@@ -1,4 +1,3 @@
-/** Map layer that highlights the value label to watch during a demo. */
 import { grown } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import type { HighlightLayers } from './map-stage.tsx';

@@ -11,7 +11,7 @@ interface CableProps {
   readonly layout: MapLayout;
   readonly curve: CableCurve;
   readonly cable: CableModel;
-  /** Where the stroke being drawn cuts this cable, per mille of its length, or null. */
+  /** Where the line that the user is drawing cuts this cable, per mille of its length, or null. */
   readonly marked: number | null;
   /** True if a message was lost at the cut and a cross is drawn in the gap. */
   readonly died: boolean;
@@ -26,7 +26,6 @@ const STRANDS = [
   [0.58, 0.6],
 ] as const;
 
-/** One end of a cut cable: a bar and frayed strands, animated outward from the cut. */
 function FrayedEnd({
   layout,
   curve,
@@ -71,7 +70,6 @@ function FrayedEnd({
   );
 }
 
-/** A brief flash across the cable at the cut. */
 function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cut: number }) {
   const { x, y, angle } = pointOnCable(curve, cut);
   const degrees = (angle * 180) / Math.PI;
@@ -85,7 +83,7 @@ function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cu
   );
 }
 
-/** In the middle of its link: a body between two solar panels, crossed out while the link is down. */
+/** A satellite icon at the link's midpoint, crossed out while the link is down. */
 function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
   const { x, y } = pointOnCable(props.curve, 500);
   return (
@@ -153,7 +151,10 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/** Draws all cables. The glow of a suggested cable lies under the casings, so it never covers a wire. */
+/**
+ * Draws all cables. The glow that suggests a cable to cut lies under all their outlines, so it never covers
+ * another cable.
+ */
 export function MapCables({
   layout,
   cables,

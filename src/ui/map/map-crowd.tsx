@@ -1,4 +1,3 @@
-/** Draws load on the map: background clients with their last outcomes, and replica queues. */
 import { memo } from 'react';
 import { clientMark } from '../../render/crowd.ts';
 import type { ClientOutcome } from '../../render/crowd.ts';
@@ -41,9 +40,9 @@ type Scale = Pick<MapLayout, 'room' | 'unit'>;
 
 /** Boxes drawn for a queue. The count beside them shows longer lengths. */
 const BOXES = 8;
-/** Far more than a burst of messages. */
+/** Length from which a queue is flagged as long; well above a normal burst of messages. */
 export const LONG_QUEUE = 24;
-/** Distance between boxes, as a fraction of the tag's height. */
+/** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;
 
 export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
@@ -51,7 +50,6 @@ export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
   height: tagHeight(layout),
 });
 
-/** Draws a queue as a row of boxes filled from the left, followed by its length. */
 export const QueueTag = memo(function QueueTag(props: {
   readonly layout: Scale;
   readonly rect: Rect;
@@ -93,7 +91,7 @@ export const QueueTag = memo(function QueueTag(props: {
 
 export type Tone = 'plain' | 'wait' | 'bad';
 
-export const tagSize = (layout: Scale, text: string): ViewportSize => ({
+export const textTagSize = (layout: Scale, text: string): ViewportSize => ({
   width: textWidth(text, tagType(layout)) + 0.3 * tagHeight(layout),
   height: 0.9 * tagHeight(layout),
 });

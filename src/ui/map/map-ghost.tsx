@@ -4,7 +4,10 @@ import { seenAt } from '../../render/zoomed.ts';
 import { motion } from './motion.ts';
 import type { MapViewport } from './use-viewport.ts';
 
-/** Gesture hint: loops a stroke across the cables to cut, or shows a dashed arrow with reduced motion. */
+/**
+ * Hint that shows how to cut: a looping animation of a swipe across the cables, or a dashed arrow with reduced
+ * motion.
+ */
 export function MapGhost({
   sight: viewport,
   fibres,

@@ -3,7 +3,10 @@ import type { MapLayout, PersonSpot } from '../../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 
-/** Connects a client's pin to its phone card. `y` is the card's position on the map's right edge, in pixels. */
+/**
+ * A line from a client's pin on the map to that client's phone beside the map. `y` is where it meets the map's
+ * right edge, in pixels.
+ */
 export interface Tether {
   readonly client: string;
   readonly y: number;
@@ -22,11 +25,10 @@ const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
   );
 };
 
-/** Dotted lines from the clients' pins to their phone cards at the map's right edge. */
 export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
   return tethers.map(({ client, y }) => {
     const spot = layout.people.find((person) => person.client === client);
-    // When zoomed in, a pin may lie beyond the edge that the line runs along.
+    // Omit the line if zooming has moved the pin near or past the map's right edge, along which the line runs.
     const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
     if (!spot || beyond) return null;
     const d = tetherPath(layout, spot, y);
@@ -39,7 +41,7 @@ export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: re
   });
 }
 
-/** Draws the clients' pins. Asha is a disc and Ravi a rounded square, as on their cards. */
+/** Draws the clients' pins. The client Asha is a disc and Ravi a rounded square, as on their phones beside the map. */
 export function MapPeople({
   layout,
   people,
@@ -52,7 +54,7 @@ export function MapPeople({
   /** If set, the pins are buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
-  // In presenter view the initial fills its pin.
+  // In presenter view the client's initial is large enough to fill the pin.
   const r = (layout.room ? 1 : 0.82) * layout.unit;
   const letter = (layout.room ? 1.5 : 1.12) * r;
   return people.map(({ client, initial, shape, label }) => {

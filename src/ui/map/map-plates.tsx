@@ -7,7 +7,10 @@ import type { PlacedChip } from '../../render/plates.ts';
 import { textWidth } from '../../render/text-width.ts';
 import { patternFill } from './map-land.tsx';
 
-/** A segment of the stroke tooltip's text. If `pattern` is set, the group's swatch precedes it. */
+/**
+ * A segment of the tooltip shown while the user draws a cut. If `pattern` is set, that partition side's swatch
+ * precedes it.
+ */
 export interface BubblePart {
   readonly text: string;
   readonly pattern?: 1 | 2 | 3;
@@ -69,7 +72,6 @@ function Plate({ rect, radius }: { rect: Rect; radius: number }) {
   );
 }
 
-/** One label per partition group: swatch, name, replica count and, in bold, what the group can do. */
 export function MapChips({
   layout,
   chips,
@@ -124,7 +126,6 @@ export function MapChips({
   ));
 }
 
-/** Shows how many replicas one replica could reach, as filled and dashed dots followed by text. */
 export function MapCounter({
   layout,
   counter,
@@ -164,7 +165,6 @@ const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);
 const SWATCH_SPACE = 1.45;
 const PART_GAP = 1.2;
 
-/** Size of the stroke tooltip for the given text. */
 const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
   const size = bubbleType(layout);
   const inner = parts.reduce(

@@ -23,7 +23,7 @@ interface MapPopupsProps {
 /** Lazy-loaded, because only some topologies have value labels shared by several replicas. */
 const cards = lazyModule(() => import('./city-card.tsx'));
 
-/** Loads the city cards. A failed load is retried whenever a value label is selected. */
+/** Loads the popups that list a city's replicas. A failed load is retried whenever a value label is selected. */
 function useCards(wanted: boolean, picked: string | null) {
   const [file, setFile] = useState(cards.now);
   useEffect(() => {
@@ -32,7 +32,6 @@ function useCards(wanted: boolean, picked: string | null) {
   return file;
 }
 
-/** The map's popups: the action menu of the selected element, or the card of a city's replicas. */
 export function MapPopups(props: MapPopupsProps) {
   const { layout, model, picked, actions, onDone } = props;
   const city = model.signs.some(({ host, copies }) => host === picked?.id && copies);
@@ -44,7 +43,6 @@ export function MapPopups(props: MapPopupsProps) {
   );
 }
 
-/** The replica card of the selected shared value label, or else a preview of the focused label. */
 function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProps) {
   const pickedHost = picked?.kind === 'sign' ? picked.id : null;
   const file = useCards(

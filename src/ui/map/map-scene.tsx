@@ -21,7 +21,7 @@ export interface MapSceneProps {
   readonly washes: Washes;
   readonly plates: Plates;
   readonly drawing: boolean;
-  /** Links cut by the stroke being drawn: link id -> position, per mille of its length. */
+  /** Links cut by the line that the user is drawing: link id -> position, per mille of its length. */
   readonly marks: ReadonlyMap<string, number>;
   /** Cut links that show a cross for a lost message. */
   readonly deaths: ReadonlySet<string>;
@@ -55,7 +55,7 @@ function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
   );
 }
 
-/** The map's layers, bottom up. Messages are painted between cables and nodes, the stroke on top. */
+/** The map's layers, bottom up. Messages are painted between cables and nodes, and the user's cut line on top. */
 export function MapScene(props: MapSceneProps) {
   const { sight: viewport, model, dimmed, drawing, bubble, plates, tagLayerRef } = props;
   const { layout } = viewport;

@@ -1,4 +1,3 @@
-/** Values that the map derives from its model: layout, cut positions, previews and reachability. */
 import { useEffect, useMemo, useState } from 'react';
 import { pointOnCable } from '../../render/cable-curve.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
@@ -53,7 +52,10 @@ export const useLayout = (
 type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 const noClientMoves: ApplyClientMoves = (whole) => whole;
 
-/** The layout with moved clients at their new hosts. Unchanged until `roamed` has loaded. */
+/**
+ * The layout with moved clients at their new hosts. Unchanged until the lazy-loaded function that moves them
+ * (`roamed`) is available.
+ */
 export const useMovedClients = (
   whole: MapLayout,
   people: MapModel['people'],
@@ -90,10 +92,12 @@ const useFontWidth = (): number => {
 export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
   new Map(cables.filter(({ state }) => state === 'cut').map(({ fibre, where }) => [fibre, where]));
 
-/** All edges between nodes: cables, and joints between hosts that share a site. */
 const linksOf = ({ cables, joints }: MapLayout) => [...cables, ...joints];
 
-/** The partition that would result from cutting the marked links in addition to those already cut. */
+/**
+ * The partition that would result from cutting the links under the user's drawn line, in addition to those already
+ * cut.
+ */
 export const previewOf = (
   layout: MapLayout,
   model: MapModel,
@@ -121,7 +125,10 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Returns the model with each group label's hosts extended by the junctions between its replicas. */
+/**
+ * Returns the model with each partition side's label extended to cover the junction nodes between that side's
+ * replicas.
+ */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -131,7 +138,6 @@ export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.copies;
 
-/** Areas occupied by overlays, leader flags and group labels. */
 export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [
   ...layout.overlays,
   ...layout.signs
@@ -140,7 +146,6 @@ export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates
   ...plates.chips.map(({ rect }) => rect),
 ];
 
-/** Converts a stroke's cut marks to map coordinates. */
 export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
   marks.flatMap(({ fibre, where }) => {
     const curve = layout.cables.find((cable) => cable.fibre === fibre);

@@ -12,7 +12,6 @@ import { AS_BUTTON } from './roles.ts';
 /** A value that changes again within this time skips the flip animation, to stay readable. */
 const CALM_MS = 1200;
 
-/** Split-flap display: digits in equal-width cells, each flipping when it changes. */
 function Flap(props: { box: SignBox; value: string; faded: boolean; middle: number }) {
   const { box, value, faded, middle } = props;
   // The previous value is local state, so the first render and a remount never animate.
@@ -70,11 +69,9 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
   );
 }
 
-/** A non-numeric value on a value label, scaled to fit the space for digits. */
 function Word(props: { box: SignBox; text: string; unit: number; middle: number }) {
   const { box, text, unit, middle } = props;
   const { rect, valueSize } = box;
-  // Width available up to the status lamp.
   const room = rect.width - 0.42 * valueSize - 1.9 * unit;
   const size = Math.min(0.74, room / textWidth(text, valueSize)) * valueSize;
   return (
@@ -145,7 +142,6 @@ export function StatusLamp({
   );
 }
 
-/** Scale of each status lamp on a value label that has several. */
 const SMALL_LAMP = 0.86;
 
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
@@ -260,7 +256,10 @@ export function SignBoard({
   );
 }
 
-/** The leader's flag, with text if it fits. Decorative: the value label's accessible name includes it. */
+/**
+ * The badge that marks the leader: a flag icon, with text if it fits. Hidden from screen readers, because the
+ * replica's value label already says so.
+ */
 export function LeaderTag(props: {
   layout: Pick<MapLayout, 'room' | 'unit'>;
   box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
@@ -271,7 +270,7 @@ export function LeaderTag(props: {
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
   const width = Math.min(box.flag.width, wanted);
-  // A tag narrower than its slot is aligned to the end next to the value label.
+  // A badge narrower than the space reserved for it is aligned to the end next to the value label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
@@ -294,7 +293,6 @@ export function LeaderTag(props: {
   );
 }
 
-/** Draws the value labels and their stems. Each is a button with a full sentence as accessible name. */
 export function MapSigns({
   layout,
   signs,
@@ -361,7 +359,6 @@ export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readon
   });
 }
 
-/** Draws a ring for each host, with a dot inside if a client is at the same position. */
 export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
   const homes = layout.people.map(({ foot }) => foot);
   return Object.entries(layout.nodes).map(([host, node]) => (

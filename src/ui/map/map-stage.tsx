@@ -42,7 +42,6 @@ import './map.css';
 
 export interface MapStageProps {
   readonly model: MapModel;
-  /** Accessible name of the map. */
   readonly label: string;
   /** Size used until the element is measured, and for the prerendered first frame. */
   readonly initialSize: ViewportSize;
@@ -55,7 +54,6 @@ export interface MapStageProps {
   readonly view?: MapViewTransform;
   /** Called at most once a frame when a gesture or the focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
-  /** Label of the button that resets the zoom. */
   readonly wholeMap?: string;
   /** Faint label on the sea, omitted during a partition and on phones. */
   readonly seaName?: string;
@@ -64,7 +62,7 @@ export interface MapStageProps {
   /** Changing this value makes the canvas painter re-read its colours. */
   readonly theme?: string;
   readonly reducedMotion?: boolean;
-  /** False disables drawing cuts (end card, replay). Default true. */
+  /** False disables drawing cuts, as on the guided intro's closing screen or during a replay. Default true. */
   readonly canDraw?: boolean;
   /** Loops a gesture hint across the cables that the user is asked to cut. */
   readonly ghost?: boolean;
@@ -81,13 +79,11 @@ export interface MapStageProps {
   /** Called on release with the links to cut (never empty) and each position, per mille from end a. */
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
-  /** Called when a cable is tapped or activated by keyboard. */
   readonly onCable?: (fibre: string) => void;
   /** Action of the button on a selected cable. If absent, only `onCable` is called. */
   readonly cableAction?: (fibre: string) => MapAction | null;
   /** Action of the button on a tapped value label. If null or absent, a tap only shows the reachable hosts. */
   readonly signAction?: (host: string) => MapAction | null;
-  /** Called when a value label is tapped or activated by keyboard. */
   readonly onSign?: (host: string) => void;
   /** Actions for a tapped client. Pins are buttons and draggable only if `onCarry` is set. */
   readonly personAction?: (client: string) => MapAction | null;
@@ -97,7 +93,6 @@ export interface MapStageProps {
   /** Extra layers on the cables and value labels, and a tool layer on top. */
   readonly layers?: MapLayers | undefined;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
-  /** Highlight layers under and over the messages. */
   readonly lit?: HighlightLayers | undefined;
 }
 
@@ -143,7 +138,6 @@ type PickedKind = NonNullable<Picked>['kind'];
 const NO_FIBRES: ReadonlySet<string> = new Set();
 const NO_RECTS: readonly Rect[] = [];
 
-/** Handles two gestures: drawing a cut, with a preview of the partition, and dragging a client. */
 function useCutting(
   props: MapStageProps,
   at: {
@@ -210,12 +204,12 @@ export function MapStage(props: MapStageProps) {
     setPicked({ kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
-    // A label shared by several replicas opens a card, where the user picks the replica.
+    // A label shared by several replicas instead opens a list, where the user picks the replica.
     else if (!replicasOfSign(model, id)) onSign?.(id);
   };
   const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });
   const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
-  // Use the model's partition groups, unless a stroke is previewing new ones.
+  // Use the model's partition sides, unless the user is drawing a cut that previews new ones.
   const groups = stroke.drawing || model.chips.length < 2 ? shown.groups : model.chips;
   const cuts = new Map([...cutBefore, ...marks]);
   const parts = withPlaces(groups, layout, new Set(cuts.keys()));

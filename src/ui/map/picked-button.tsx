@@ -13,16 +13,13 @@ export interface MapAction {
   readonly label: string;
   readonly act: () => void;
   readonly more?: readonly MapAction[];
-  /** The menu's title and accessible name. */
   readonly menu?: string;
 }
 
-/** The selected map element, whose action is on offer, or null. */
 export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
 
 type ActionOf = ((id: string) => MapAction | null) | undefined;
 
-/** Minimum distance between a menu and the map's edges, in pixels. */
 const MARGIN = 6;
 
 /** Bounds of the selected element. For a cable, a visible point on it where the button can go. */
@@ -34,7 +31,6 @@ function placeOf(layout: MapLayout, { kind, id }: NonNullable<Picked>): Rect | n
   return curve ? squareAround(pointOnCable(curve, shownPlace(layout, curve)), 0) : null;
 }
 
-/** Shows the selected element's action button or menu beside it. */
 export function PickedButton({
   layout,
   picked,
@@ -65,7 +61,6 @@ export function PickedButton({
 
 const outerSize = (menu: HTMLElement) => ({ width: menu.offsetWidth, height: menu.offsetHeight });
 
-/** Positions the menu's centre so that the whole menu is inside the map. */
 function useMenuPosition(layout: MapLayout, at: Point | Rect) {
   const menu = useRef<HTMLFieldSetElement>(null);
   // The menu grows when its remaining actions have been lazy-loaded.
@@ -85,7 +80,6 @@ function useMenuPosition(layout: MapLayout, at: Point | Rect) {
   };
 }
 
-/** Closes the menu on a press outside it, or on Escape wherever the focus is. */
 function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): void {
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
@@ -136,7 +130,6 @@ export function ActionMenu({
     menu.current?.querySelector('button')?.focus({ preventScroll: true });
   }, [menu]);
   useDismiss(menu, onDone);
-  /** Closes the menu and returns the focus to the element that opened it. */
   const close = (): void => {
     const { current } = opener;
     if (current instanceof HTMLElement || current instanceof SVGElement) {

@@ -1,4 +1,3 @@
-/** Drag and drop of a client's pin on the map. Lazy-loaded when clients can be moved. */
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point, Rect } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
@@ -16,7 +15,6 @@ const outside = (v: number, from: number, long: number): number =>
 const distanceToRect = (p: Point, { x, y, width, height }: Rect): number =>
   Math.hypot(outside(p.x, x, width), outside(p.y, y, height));
 
-/** The host whose node or value label is nearest to `at`, or null if none is within reach. */
 function placeUnder(layout: MapLayout, at: Point): string | null {
   const far = new Map(Object.entries(layout.nodes).map(([host, p]) => [host, distance(at, p)]));
   for (const { host, rect } of layout.signs) {

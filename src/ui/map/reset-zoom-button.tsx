@@ -32,7 +32,6 @@ export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined
     );
 };
 
-/** Resets the zoom. Shown only when zoomed in and given a label. */
 export function ResetZoomButton({
   layout,
   label,

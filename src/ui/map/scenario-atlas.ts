@@ -1,6 +1,6 @@
 /**
- * Builds the atlas of any single-city scenario, on Mumbai's coastline. Sites and links of the default topology
- * keep their predefined layout; others are drawn at the scenario's coordinates. Lazy-loaded.
+ * Builds the map layout of any single-city scenario, on Mumbai's coastline. Sites and links of the default
+ * topology keep their predefined layout; others are drawn at the scenario's coordinates. Lazy-loaded.
  */
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../../atlas/mumbai.ts';
@@ -14,7 +14,7 @@ import type { DrawnHostPositions } from './distant-hosts.ts';
 const LEAST_SPAN = 0.04;
 /** Default curvature of a cable, so that two cables between the same sites do not overlap. */
 export const BOW = 0.12;
-/** A satellite link arches clear of the cable between the same places. */
+/** Curvature of a satellite link, large enough to clear a cable between the same sites. */
 export const SATELLITE_BOW = 0.45;
 const BELOW: SignSpot = { side: 'south', dx: -5.5, dy: 0.9 };
 const PINS = [
@@ -22,7 +22,7 @@ const PINS = [
   { dx: 1.95, dy: -1.7 },
 ] as const;
 
-/** An atlas without land, used while the country's outline is loading or if loading fails. */
+/** A map without land, used while the country's outline is loading or if loading fails. */
 export function bareAtlasOf(scenario: Scenario): MapAtlas {
   return { ...atlasOf(scenario), rings: [], lakes: [] };
 }
@@ -37,7 +37,8 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
-    // On a phone, a distant host's label goes below its node; beside it would cost a quarter of the width.
+    // On a phone screen, a distant host's label goes below its node, because beside it the label would take a
+    // quarter of the width.
     return { wide, phone: far[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
@@ -54,9 +55,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     clients: Object.fromEntries(
       phones.map((client, i) => {
         const { dx, dy } = PINS[i % PINS.length]!;
-        // Further clients of the same host are stacked below the first.
         const before = phones.slice(0, i).filter(({ host }) => host === client.host).length;
-        // Put the pin on the side opposite the value label.
         const east = signs[client.host]?.wide.side === 'east';
         return [client.id, personOf(client, drawn, { dx: east ? -dx : dx, dy: dy + 2 * before })];
       }),
@@ -91,7 +90,7 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
   return { wide: spot, phone: spot };
 }
 
-/** Positions a client. A client of a distant host that is drawn nearer than it is moves with the host. */
+/** Positions a client. If its host is far away and so is drawn at the map's edge, the client is drawn there too. */
 function personOf(
   { lon, lat, host }: ClientSettings,
   { hosts, far }: DrawnHostPositions,

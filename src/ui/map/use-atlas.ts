@@ -1,4 +1,7 @@
-/** Provides the current scenario's atlas. Only the hand-drawn default atlas is in the entry bundle. */
+/**
+ * Provides the current scenario's atlas (map geometry and layout). Only the hand-drawn default one is in the entry
+ * bundle.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
@@ -9,7 +12,7 @@ import { lazyModule } from '../../store/app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../text/map-choice.ts';
 
 export interface SignedAtlas extends MapAtlas {
-  /** Merges the per-host value labels into those that this atlas shows. */
+  /** Merges the per-host value labels into the ones that this map shows, such as one per city. */
   readonly gather?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => SignedAtlas;

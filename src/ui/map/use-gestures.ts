@@ -1,4 +1,3 @@
-/** Routes each pointer event on the map to panning and zooming, dragging a pin, or drawing a cut. */
 import type { FocusEvent, RefObject } from 'react';
 import { pointOnCable } from '../../render/cable-curve.ts';
 import { squareAround } from '../../render/geometry.ts';
@@ -33,8 +32,8 @@ interface MapHandlers extends PointerHandlers {
 }
 
 /**
- * The map's event handlers. A second finger cancels the stroke and moves the map; keyboard focus pans its target
- * into view.
+ * The map's event handlers. A second finger cancels the cut being drawn and moves the map; keyboard focus pans its
+ * target into view.
  */
 export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,

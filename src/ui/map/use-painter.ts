@@ -1,4 +1,7 @@
-/** One animation loop that paints messages and the cut stroke on canvas, so React does not render per frame. */
+/**
+ * One animation loop that paints the messages and the user's cut line on canvas, so React does not render per
+ * frame.
+ */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { crossesAt } from '../../render/dropped-messages.ts';
@@ -29,7 +32,6 @@ export interface PainterTargets {
   readonly bubbleRef: RefObject<SVGGElement | null>;
 }
 
-/** Refs to the elements that the painter draws on. `MapScene` attaches them. */
 export const usePainterTargets = (): PainterTargets => {
   const messagesRef = useRef<HTMLCanvasElement>(null);
   const trailRef = useRef<HTMLCanvasElement>(null);
@@ -43,17 +45,20 @@ interface PainterInput {
   /** Areas occupied by labels and overlays, which message labels avoid. */
   readonly taken: readonly Rect[];
   readonly stroke: Stroke;
-  /** Points where the current stroke has cut cables so far. */
+  /** Points where the line that the user is drawing has cut cables so far. */
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /** Called only when the set of cables with a cross in their gap changes. */
+  /** Called only when there is a change in which cut cables show a cross for a lost message. */
   readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** How long a cut stays widened after a cross, to avoid flicker: votes are lost several times a second. */
+/**
+ * How long the gap in a cut cable stays widened after showing a lost message's cross. Without the delay it would
+ * flicker, as vote requests are lost several times a second.
+ */
 const GAP_STAYS_MS = 2000;
 
 /** Sizes the canvas to the map and clears it. Returns null if there is no 2D context. */
@@ -86,21 +91,17 @@ const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
 };
 
-/** A cached palette and the theme that it was read for. */
 interface ReadColours {
   readonly theme: string | undefined;
   readonly palette: Palette;
 }
 
 interface Painter {
-  /** Paints the frame for `now` (ms) with the current layout. */
   readonly paint: (now: number) => void;
-  /** Repaints the last frame after the layout has changed. */
   readonly again: () => void;
   readonly forgetColours: () => void;
 }
 
-/** Reads the palette once per theme and caches it. */
 const paletteReader = (
   probe: RefObject<HTMLElement | null>,
   latest: RefObject<PainterInput>,
@@ -131,7 +132,7 @@ const createPainter = (
   const names: NamesShown = new Map();
   let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
   let epoch: number | undefined;
-  /** Link id -> last time that a lost-message cross was shown in its gap. */
+  /** Link id -> last time that a lost message's cross was shown at the link's cut. */
   const lastDeath = new Map<string, number>();
   let deadOn = '';
   let idle = false;
@@ -192,7 +193,6 @@ const createPainter = (
   return { paint, again, forgetColours: colours.forget };
 };
 
-/** Runs the painter while the map is mounted. `probe` is used to resolve the theme's tokens. */
 export const usePainter = (
   targets: PainterTargets,
   probe: RefObject<HTMLElement | null>,

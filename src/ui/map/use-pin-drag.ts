@@ -27,7 +27,7 @@ export interface PinDragHandlers {
   /** True once dragging is enabled and its code has loaded. */
   readonly ready: boolean;
   readonly cancel: () => void;
-  /** Each handler returns true if it consumed the event, which then must not reach the stroke handlers. */
+  /** Each handler returns true if it consumed the event, which then must not reach the handlers that draw cuts. */
   readonly down: ConsumingHandler;
   readonly move: ConsumingHandler;
   readonly up: ConsumingHandler;

@@ -1,4 +1,3 @@
-/** The cut gesture: turns pointer events into a line, and the line into marks on the cables it crosses. */
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point } from '../../render/geometry.ts';
@@ -9,18 +8,17 @@ import type { MapLayout } from '../../render/layout.ts';
 import type { CableCutMark, PointerKind } from '../../render/stroke.ts';
 import { strokeCuts, sparingRacks } from '../../render/stroke.ts';
 
-/** Pixels moved before a press becomes a stroke. */
+/** Pixels that the pointer must move before a press starts drawing a cut. */
 const SLACK = { mouse: 4, finger: 9 } as const;
 /** Half the hit width of a cable, in pixels. */
 const REACH = { mouse: 12, finger: 22 } as const;
-/** Touch strokes cannot start within this many pixels of a side edge, where the OS has its own gestures. */
+/** A touch cannot start drawing a cut within this many pixels of a side edge, where the OS has its own gestures. */
 const EDGE = 32;
 const SAMPLE_EVERY = 2;
 
 interface Options {
   readonly enabled: boolean;
   readonly layout: MapLayout;
-  /** Cables that are not cut yet. */
   readonly whole: readonly CableCurve[];
   readonly onStart: () => void;
   readonly onMarks: (marks: readonly CableCutMark[]) => void;
@@ -34,16 +32,15 @@ interface Press {
   readonly id: number;
   readonly pointer: PointerKind;
   readonly from: Point;
-  /** Empty until the pointer has moved far enough to start a stroke. */
+  /** The points of the line drawn so far. Empty until the pointer has moved far enough to start drawing. */
   readonly line: Point[];
 }
 
 export interface Stroke {
   readonly drawing: boolean;
   readonly marks: readonly CableCutMark[];
-  /** Returns the stroke so far. The painter reads it once a frame. */
+  /** Returns the cut line drawn so far. The painter reads it once a frame. */
   readonly current: () => { readonly line: readonly Point[]; readonly pointer: PointerKind } | null;
-  /** Cancels the current press or stroke, as Escape does. */
   readonly cancel: () => void;
   readonly handlers: PointerHandlers;
 }
@@ -57,7 +54,6 @@ export interface PointerHandlers {
   readonly onPointerCancel: Handler;
 }
 
-/** The event's position relative to the map, in pixels. */
 export const positionIn = (event: ReactPointerEvent<HTMLElement>): Point => {
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
@@ -108,7 +104,6 @@ const tap = (
   else if (fibre !== null) onTap(fibre);
 };
 
-/** Turns pointer events on the map into strokes and taps. */
 export const useStroke = (options: Options): Stroke => {
   const press = useRef<Press | null>(null);
   const shown = useRef<readonly CableCutMark[]>([]);
@@ -148,7 +143,6 @@ export const useStroke = (options: Options): Stroke => {
   const marksNow = (held: Press, cables = options.whole) => marksOn(options.layout, held, cables);
 
   const onPointerDown = (event: ReactPointerEvent<HTMLElement>): void => {
-    // A second finger cancels the stroke.
     if (press.current) return cancel();
     if (event.button !== 0) return;
     const pointer = event.pointerType === 'touch' ? 'finger' : 'mouse';
@@ -182,7 +176,8 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // Report a stroke that crosses only cut cables too, so that the user is told it changed nothing.
+    // Also report a line that crosses only cables that are already cut, so that the user is told it changed
+    // nothing.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

@@ -1,4 +1,3 @@
-/** Pans and zooms the map with two fingers, the wheel, or a drag with Shift or the middle button. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
 import { distance, lerpPoint } from '../../render/geometry.ts';
@@ -20,7 +19,7 @@ type Change = (view: MapViewTransform) => MapViewTransform;
 
 interface Options {
   readonly view: MapViewTransform;
-  /** If undefined, the view is fixed, but a second finger still cancels a stroke. */
+  /** If undefined, the map cannot be zoomed or panned, but a second finger still cancels the cut being drawn. */
   readonly onView: ((view: MapViewTransform) => void) | undefined;
   readonly size: ViewportSize;
   /** True while a cut is being drawn; the wheel must not move the map then. */
@@ -29,14 +28,13 @@ interface Options {
 
 type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
 
-/** Each handler returns true if the event pans or zooms the map and so is not part of a stroke. */
+/** Each handler returns true if the event pans or zooms the map, and so is not part of drawing a cut. */
 export interface ViewMoves {
   readonly down: ConsumingHandler;
   readonly move: ConsumingHandler;
   readonly up: ConsumingHandler;
 }
 
-/** Batches view changes and calls `onView` at most once per animation frame. */
 const useOncePerFrame = (
   view: MapViewTransform,
   onView: ((view: MapViewTransform) => void) | undefined,
@@ -133,7 +131,7 @@ const pinched = (before: readonly Point[], after: readonly Point[], size: Viewpo
   return (view) => moved(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
 };
 
-/** Turns wheel and pointer events into view changes. Gets each event before the stroke handlers do. */
+/** Turns wheel and pointer events into zooming and panning. Gets each event before the handlers that draw cuts do. */
 export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
   const { view, size } = options;
   const pointers = useRef<PointerState>({ fingers: new Map(), together: false, drag: null });

@@ -1,4 +1,3 @@
-/** Memoised layout, partition shading and group labels for the map's current zoom and pan. */
 import { useEffect, useMemo, useState } from 'react';
 import type { Rect } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
@@ -22,7 +21,7 @@ export const useMapViewport = (whole: MapLayout, view: MapViewTransform): MapVie
 
 type Wash = typeof washesOf;
 
-/** Lazy-loaded on the first stroke or the first partition. */
+/** The code that shades partition sides, lazy-loaded when the user first draws a cut or a partition first occurs. */
 let fetched: Wash | null = null;
 
 /** Lazy-loads the partition shading. Null until loaded; the map is usable without shading. */
@@ -59,10 +58,9 @@ export const useWashes = (
   return useMemo(() => zoomedWashes(washes, view, layout), [washes, view, layout]);
 };
 
-/** A view unchanged for this long counts as settled. */
 const REST_MS = 160;
 
-/** Debounces the view. The fully zoomed-out view applies immediately. */
+/** Debounces the map's zoom and pan. Zooming fully out applies immediately. */
 const useSettledView = (view: MapViewTransform): MapViewTransform => {
   const [rested, setRested] = useState(view);
   useEffect(() => {
@@ -74,7 +72,10 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 const NO_PLATES: Plates = { chips: [], counter: null };
 
-/** Places the group labels and the counter. Recomputed only when their text changes or the view settles. */
+/**
+ * Places the partition sides' labels and the quorum counter. Recomputed only when their text changes or zooming
+ * and panning stop.
+ */
 export const usePlates = (
   { whole, view, layout }: MapViewport,
   { chips, counter, signs }: MapModel,

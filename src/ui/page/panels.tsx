@@ -1,9 +1,8 @@
-/** Renders the open panel. Panels mount only when opened, so closed panels cost nothing. */
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
 import { panelOf } from '../../store/state/panels.ts';
 import { focusOf } from '../../store/run/focus.ts';
-import type { Panel, State } from '../../store/state/state.ts';
+import type { PanelId, State } from '../../store/state/state.ts';
 import type { Language } from '../../i18n/load.ts';
 import { loadMoment } from '../proof/use-moment.ts';
 import { closerPlates, drawnPlates, opened } from '../map/lazy-parts.tsx';
@@ -18,20 +17,19 @@ import { loadQuorums } from './mode/mode.tsx';
 import { notices } from './toast/toast.tsx';
 import { verdictBoard } from './verdict/verdict-place.tsx';
 
-const loads = new Map<Panel, Load<ComponentType>>();
+const loads = new Map<PanelId, Load<ComponentType>>();
 
 /**
- * Returns a panel's cached loader. The panel index is in the first panel chunk, since users tend to open several
- * panels.
+ * Returns a panel's cached loader. It goes through `panels/all.ts`, which bundles most panels because users tend
+ * to open several.
  */
-function loadOf(id: Panel): Load<ComponentType> {
+function loadOf(id: PanelId): Load<ComponentType> {
   const load =
     loads.get(id) ?? (async () => (await import('../panels/all.ts')).loadPanelComponent(id));
   loads.set(id, load);
   return load;
 }
 
-/** Preloads the panels and the other lazy parts of free play. */
 export async function fetchPanels(language: Language): Promise<void> {
   const [{ BUNDLED_PANELS, SHARED_CATALOGUES }] = await Promise.all([
     import('../panels/all.ts'),
@@ -69,8 +67,7 @@ function useFocusBack(closed: boolean): void {
   }, [closed]);
 }
 
-/** The stack of panels that led to the open panel. */
-function usePanelStack(panel: Panel | null): PanelStack {
+function usePanelStack(panel: PanelId | null): PanelStack {
   const [here, setHere] = useState({ panel, way: EMPTY_PANEL_STACK });
   if (here.panel === panel) return here.way;
   const stack = nextPanelStack(here.way, here.panel, panel);
@@ -78,8 +75,8 @@ function usePanelStack(panel: Panel | null): PanelStack {
   return stack;
 }
 
-/** Preloads the system page while the gallery is open, since the user is likely to open a system next. */
-function usePreloadSystemPage(panel: Panel | null): void {
+/** Preloads the case study page while the gallery is open, since the user is likely to open a case study next. */
+function usePreloadSystemPage(panel: PanelId | null): void {
   const { words, language } = useShell();
   useEffect(() => {
     if (panel !== 'systems') return;
@@ -89,8 +86,11 @@ function usePreloadSystemPage(panel: Panel | null): void {
   }, [panel, words, language]);
 }
 
-/** Where no order of answers is checked, the evidence is the ledger's cases. */
-function shownPanel({ panel, scenario }: State): Panel | null {
+/**
+ * The checker gives no proof for data that is neither a register nor a CRDT, so "See why" opens the panel that
+ * lists the affected operations instead.
+ */
+function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
   const { merges, isRegister } = focusOf(scenario);
   return merges || isRegister ? panel : 'cases';
@@ -100,7 +100,8 @@ export function PanelHost() {
   const panel = useApp(shownPanel);
   usePreloadSystemPage(panel);
   const stack = usePanelStack(panel);
-  // A highlighted moment counts as part of the panel that opened it, so wait until it closes too.
+  // A panel can highlight a moment of the run on the map. Restore the keyboard focus only when both the panel and
+  // that highlight are closed.
   useFocusBack(useApp((state) => state.panel === null && state.moment === null));
   if (panel === null) return null;
   return (

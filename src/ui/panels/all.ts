@@ -1,6 +1,6 @@
 /** The component of each panel. A few are bundled here; the rest load separately. */
 import type { ComponentType } from 'react';
-import type { Panel } from '../../store/state/state.ts';
+import type { PanelId } from '../../store/state/state.ts';
 import { loadPanels, loadProof, loadShare } from '../../i18n/catalogues.ts';
 import { AboutPanel } from './about/about.tsx';
 import { KeysPanel } from './keys/keys.tsx';
@@ -13,13 +13,16 @@ import { WhyPanel } from './why/why.tsx';
 import { internalsPanel } from './internals-panel.tsx';
 import { withPanelWords } from './panel-words.tsx';
 
-/** A component in the shared panel chunk, preloaded on first interaction, or a loader called when the panel opens. */
+/**
+ * Either a component bundled in the shared panel chunk (preloaded on first interaction), or a loader that is
+ * called when the panel opens.
+ */
 type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
 
 const cases = { fetch: async () => (await import('./cases/cases-panel.tsx')).CasesPanel };
 const events = internalsPanel(async () => (await import('./feed/events-panel.tsx')).EventsPanel);
 
-const PANELS: Readonly<Record<Panel, PanelSource>> = {
+const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   about: withPanelWords(AboutPanel),
   mistakes: { fetch: async () => (await import('./bugs/bugs-panel.tsx')).BugsPanel },
   cap: { fetch: async () => (await import('./cap/cap-panel.tsx')).CapPanel },
@@ -72,15 +75,14 @@ const PANELS: Readonly<Record<Panel, PanelSource>> = {
   why: withPanelWords(WhyPanel),
 };
 
-/** The panels bundled with this module. */
-export const BUNDLED_PANELS = (Object.keys(PANELS) as Panel[]).filter(
+export const BUNDLED_PANELS = (Object.keys(PANELS) as PanelId[]).filter(
   (id) => !('fetch' in PANELS[id]),
 );
 
 /** Message catalogues that the main page also uses, preloaded with the panels. */
 export const SHARED_CATALOGUES = [loadPanels, loadProof, loadShare] as const;
 
-export async function loadPanelComponent(id: Panel): Promise<ComponentType> {
+export async function loadPanelComponent(id: PanelId): Promise<ComponentType> {
   const shows = PANELS[id];
   return 'fetch' in shows ? shows.fetch() : shows;
 }

@@ -1,4 +1,7 @@
-/** Notes for scenarios with several focus options: which one a panel describes, or that a figure covers all. */
+/**
+ * Notes for scenarios with several services or kinds of data: they say which one a panel describes, or that a
+ * number covers them all.
+ */
 import { focusOf, focusOptions } from '../../store/run/focus.ts';
 import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../base/context.ts';

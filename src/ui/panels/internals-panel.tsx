@@ -1,4 +1,3 @@
-/** Lazy-loading for the panels that show internals. Their code and messages load when one is first opened. */
 import type { ComponentType } from 'react';
 import { loadInside } from '../../i18n/catalogues.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
@@ -10,7 +9,6 @@ export interface InternalsPanelProps {
 }
 type View = ComponentType<InternalsPanelProps>;
 
-/** Wraps a panel's loader in a component that also loads the inspector messages. */
 export function internalsPanel(view: () => Promise<View>): ComponentType {
   const load: Load<InternalsPanelProps & { readonly View: View }> = async (language) => {
     const [View, words] = await Promise.all([view(), loadInside(language)]);

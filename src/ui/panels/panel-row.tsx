@@ -1,8 +1,7 @@
-/** The button that opens a panel, used in the More menu and in other panels. */
 import { panelLabel } from '../../i18n/panels/labels.ts';
 import type { App } from '../../store/state/app.ts';
 import { descriptorOf } from '../../store/state/panels.ts';
-import type { Panel } from '../../store/state/state.ts';
+import type { PanelId } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
 import { isRemembered, remember } from './recent-panels.ts';
 
@@ -13,11 +12,7 @@ function openInspector({ store, actions }: App): void {
   if (host !== undefined) actions.inspect(host);
 }
 
-export function PanelRow(props: {
-  readonly panel: Panel;
-  /** Overrides the row's default action. */
-  readonly open?: () => void;
-}) {
+export function PanelRow(props: { readonly panel: PanelId; readonly open?: () => void }) {
   const { panel } = props;
   const { app, language } = useShell();
   const opening = useApp((state) => state.openingStep !== null);

@@ -1,4 +1,3 @@
-/** Provides the messages of the bundled panels, which are loaded together with those panels. */
 import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
 import { loadPanels } from '../../i18n/catalogues.ts';
@@ -13,7 +12,6 @@ export function usePanelWords(): PanelMessages {
   return text;
 }
 
-/** Wraps a panel so that it renders once its messages have loaded. */
 export function withPanelWords(Panel: ComponentType): ComponentType {
   return function Worded() {
     const text = usePanelChunk(loadPanels);

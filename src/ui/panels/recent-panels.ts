@@ -1,15 +1,14 @@
-/** Tracks the panels most recently opened from the More menu. The list survives a reload. */
 import type { App } from '../../store/state/app.ts';
-import type { Panel } from '../../store/state/state.ts';
+import type { PanelId } from '../../store/state/state.ts';
 import { descriptorOf } from '../../store/state/panels.ts';
 
 /** Number of recent panels to remember; kept small so that the list is quick to scan. */
 const MOST = 3;
 
-export const isRemembered = (panel: Panel): boolean =>
+export const isRemembered = (panel: PanelId): boolean =>
   ['look', 'change', 'test'].includes(descriptorOf(panel).place ?? '');
 
-export function remember({ store, actions }: App, panel: Panel): void {
+export function remember({ store, actions }: App, panel: PanelId): void {
   const before = store.getState().used.split(' ');
   const used = [panel, ...before.filter((one) => one !== panel)];
   actions.setUsed(used.slice(0, MOST).join(' ').trim());

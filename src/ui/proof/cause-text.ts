@@ -6,7 +6,6 @@ import { clientName } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';
 import { amountAsked } from '../text/phone-text.ts';
 
-/** A missed write, the operation that missed it, and the two replicas involved. */
 interface Miss {
   readonly write: OperationRecord;
   readonly reader: OperationRecord;
@@ -73,7 +72,6 @@ export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolatio
   );
 }
 
-/** A short form of the cause, shown beside the map. */
 export function momentText(
   text: ProofMessages,
   evidence: EvidenceContext,

@@ -1,6 +1,7 @@
 /**
- * Builds a linearization of a valid history, using the same zones as the online checker (zones.ts). Updates that
- * build on each other form a chain with their readers. A chain that finished before another comes first.
+ * Builds a linearization of a valid history, grouping operations as the online checker does (zones.ts): updates
+ * that build on each other form a chain, together with their readers. A chain that finished before another comes
+ * first.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 import { operationsWithReplies } from '../text/evidence.ts';
@@ -11,7 +12,6 @@ interface Chain {
   readonly at: number;
 }
 
-/** The id of the initial version. */
 const INITIAL = 0;
 
 const changes = ({ op, outcome }: OperationRecord): boolean =>

@@ -41,7 +41,6 @@ function MergedVerdict({ says: strings }: { readonly says: ProofMessages }) {
   );
 }
 
-/** For a limited stock, shows how much was sold against how much was available. */
 export function Stock({ says: strings }: { readonly says: ProofMessages }) {
   const words = useMessages();
   const slice = useApp((state) => state.slice);

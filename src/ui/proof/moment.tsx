@@ -37,7 +37,6 @@ function useEvidence({ moment }: ShownMoment): EvidenceContext {
   );
 }
 
-/** Toast that explains the highlighted moment, with a button to return to the previous time. */
 export function MomentPlate(shown: ShownMoment) {
   const { says: strings, moment } = shown;
   const evidence = useEvidence(shown);
@@ -63,7 +62,10 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/** Returns the map highlights for a moment. They render only while the playhead is at that moment. */
+/**
+ * Returns the map highlights for the moment that caused a violation. They render only while the playhead is at
+ * that moment.
+ */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
   onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
@@ -77,7 +79,6 @@ interface Marks {
 const useIsThere = ({ moment }: ShownMoment): boolean =>
   useApp((state) => state.playhead === moment.at);
 
-/** Highlights the links involved, below the messages. */
 function HighlightedCables({ shown, layout }: Marks) {
   const evidence = useEvidence(shown);
   const lit = causeLinks(evidence, shown.moment.violation);
@@ -93,7 +94,6 @@ function HighlightedCables({ shown, layout }: Marks) {
   );
 }
 
-/** Highlights the two replicas involved and the message between them. */
 function HighlightedReplicas({
   shown,
   layout,
@@ -147,7 +147,6 @@ function messageAt(
   return flight && curve ? { at: pointOnCable(curve, flight.where), died: flight.died } : null;
 }
 
-/** Draws the replication message as a square, crossed out if it was dropped here. */
 function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
   const r = 0.72 * layout.unit;
   return (
@@ -162,7 +161,6 @@ function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
   );
 }
 
-/** A label near the point `at`, with a leader line to it. */
 function Plate(props: {
   readonly text: string;
   readonly at: Point;

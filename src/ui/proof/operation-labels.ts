@@ -12,7 +12,6 @@ const kindOf = ({ op }: OperationRecord): OperationLabel['f'] => {
   return op.f === 'update' ? changeVerb(op.change) : 'write';
 };
 
-/** Returns a function that gives each of `operations` a distinct label. */
 export function operationLabeler(
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],

@@ -1,9 +1,11 @@
-/** The model of a proof diagram (shape and labels), for both simulated and imported histories. */
 import type { ProofArrow, ProofBar, ProofShape } from '../../render/proof-layout.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
-  /** `misled` must come both after and before another operation; `clash` is that other operation. */
+  /**
+   * The operation's role in the proof. `misled` would have to come both after and before another operation;
+   * `clash` is that other operation.
+   */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
 

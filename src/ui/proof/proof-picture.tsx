@@ -1,6 +1,6 @@
 /**
- * Draws a proof: clients over time, and the two contradictory orders. Order 1 runs down the right side, solid and
- * numbered in a circle; order 2 runs up the left, dashed and numbered in a square.
+ * Draws a proof: each client's operations over time, and arrows for the two contradictory orderings. Arrow 1 runs
+ * down the right, solid, with a circled number; arrow 2 runs up the left, dashed, with a boxed number.
  */
 import { useRef } from 'react';
 import { layOutProof } from '../../render/proof-layout.ts';
@@ -9,7 +9,6 @@ import type { ProofDiagramModel, PictureBar } from './picture.ts';
 import { useMeasured, widthAndFontSize } from '../base/use-measured.ts';
 import './proof.css';
 
-/** `label` is the figure's accessible name. */
 export function ProofPicture({
   picture,
   label,
@@ -173,7 +172,6 @@ function Arrow({ arrow, letter }: { readonly arrow: PlacedArrow; readonly letter
   );
 }
 
-/** The number of an order: 1 in a circle, 2 in a square. */
 function HalfShape({
   half,
   x,
@@ -200,7 +198,6 @@ function HalfShape({
   );
 }
 
-/** Legend icon for an order, shown before the sentence that explains it. */
 export function HalfMark({ half }: { readonly half: PlacedArrow['half'] }) {
   return (
     <svg className="proof-mark" viewBox="0 0 40 20" aria-hidden="true">

@@ -1,4 +1,3 @@
-/** Proof diagram for an imported history: processes over time, with operations labelled A, B, C. */
 import { useMemo } from 'react';
 import { loadProof } from '../../i18n/catalogues.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
@@ -42,7 +41,8 @@ export function recordPicture(
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
           note: noteOf(strings, partOf(place)),
-          // Session histories have no timestamps, so all operations are drawn as concurrent.
+          // Histories that record only each session's order have no timestamps, so all their operations are drawn
+          // as concurrent.
           call: at?.call ?? 0,
           end: at?.end ?? 1,
           part: partOf(place),

@@ -1,4 +1,3 @@
-/** Builds the proof diagram for a violation in the current run: clients, their replies and the partition. */
 import type {
   OrderCycle,
   FoundViolation,
@@ -80,8 +79,8 @@ function barText({ bar }: ProofMessages, one: OperationRecord): string {
 }
 
 /**
- * Returns a function that maps a time and history index to its rank. Within one microsecond, interventions come
- * first, then operations in history order.
+ * Returns a function that maps a time and history index to a position in the order of events. Within one
+ * microsecond, interventions come first, then operations in history order.
  */
 function positionsOf(
   operations: readonly OperationRecord[],

@@ -1,4 +1,3 @@
-/** The text and diagram that the "See why" panel shows for a violation. */
 import type {
   Because,
   OrderCycle,
@@ -62,7 +61,6 @@ export function runProof(
   };
 }
 
-/** Returns only the one-sentence summary of a violation. */
 export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation): string =>
   violationText(evidence, simplify(evidence, violation).told).headline;
 
@@ -83,8 +81,8 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 }
 
 /**
- * Tries a minimal proof from the reader, the write it missed and the version it saw, then falls back to the full
- * proof.
+ * First tries a minimal proof that uses only the reader, the write it missed and the version it saw. Falls back to
+ * the full proof.
  */
 function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
@@ -96,8 +94,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Reclassifies a generic `order` violation as fork, stale or backwards from its proof steps. The online checker
- * restarts after a violation, so it reports some later ones only as `order`.
+ * Uses the proof's steps to reclassify a generic `order` violation as `fork`, `stale` or `backwards`. The online
+ * checker restarts after each violation, so it can report later ones only as `order`.
  */
 function reclassify(
   violation: FoundViolation,

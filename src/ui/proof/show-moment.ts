@@ -24,7 +24,8 @@ export function showMoment(
     moment: {
       violation,
       at,
-      // Capture both operations now, because they may not exist yet at that earlier time.
+      // Store the missed write and its reader now, because they may not have started yet at the earlier time being
+      // shown.
       operations: slice.operations.filter(({ id }) => id === missed || id === reader),
       resume: moment?.resume ?? playing,
     },

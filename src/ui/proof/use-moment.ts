@@ -1,4 +1,3 @@
-/** The moment being shown on the map, with the lazy-loaded messages that describe it. */
 import type { ViolationMoment } from '../../store/state/state.ts';
 import { loadProof } from '../../i18n/catalogues.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';

@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Returns the last update that completed before the blamed operation began, whose value would have been a valid
- * reply. Null if the versions fork or neither is newer.
+ * Returns the last update that completed before the violating operation began; its value would have been a valid
+ * reply. Null if the violation's two versions fork or neither is newer.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],

@@ -20,12 +20,13 @@ export interface SimulatedFeatures {
 }
 
 export interface ProtocolUi {
-  /** Inspector sections showing a replica's state and how it compares with its peers. */
   readonly Parts: ComponentType<PartsProps>;
   readonly whatRuns: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
-  /** Lists the timeouts and settings of the configuration being run. */
   readonly facts: (words: InsideMessages, service: ServiceModel) => Fact[];
-  /** Describes the default settings, with the same wording for this simulator and the upstream system. */
+  /**
+   * Describes a protocol's default settings, in the same wording for this simulator (`ours`) and the real system
+   * that it models (`shipped`).
+   */
   readonly values: (
     words: InsideMessages,
     numbers: ServiceDefaults,

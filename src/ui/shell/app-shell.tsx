@@ -1,4 +1,3 @@
-/** Page layout: map on the left, a column on the right, a bar below. On a phone these are stacked. */
 import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -81,7 +80,6 @@ function BugBannerSlot() {
 const loadSharedLink: Load<ComponentType> = async (language) =>
   (await import('../page/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
 
-/** Lazy-loads the banner for shared links and for runs that use upstream defaults. */
 function SharedLinkSlot() {
   const hasLine = useApp(
     ({ title, lock, embedded, run }) =>
@@ -99,7 +97,10 @@ function SharedLinkSlot() {
 
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
-/** Lazy-loads the end card during the opening's slow repair step. If loading fails, skips to free play. */
+/**
+ * Lazy-loads the guided intro's closing screen ahead of time, during its slow repair step. If loading fails, skips
+ * to free play.
+ */
 function EndPlace() {
   const actions = useActions();
   const beat = useApp((state) => state.openingStep);
@@ -116,9 +117,9 @@ function EndPlace() {
   return EndCard && createElement(EndCard);
 }
 
-const loadPlate: Load<ComponentType> = async () => (await import('../page/system/story.tsx')).Story;
+const loadPlate: Load<ComponentType> = async () =>
+  (await import('../page/system/story.tsx')).StoryCard;
 
-/** Lazy-loads the plate that suggests things to try, for any scenario except the opening's. */
 function SystemPlace() {
   const wanted = useApp(
     ({ openingStep, run }) => openingStep === null && run.scenario !== OPENING_SCENARIO,
@@ -130,7 +131,7 @@ function SystemPlace() {
 const loadScoreboard: Load<ComponentType> = async () =>
   (await import('../page/scoreboard/scoreboard.tsx')).Scoreboard;
 
-/** A lesson has figures of its own. */
+/** The scoreboard is hidden during a lesson, which shows its own metrics. */
 function ScoreboardPlace() {
   const { system } = useShell();
   const wanted = useApp(
@@ -164,7 +165,10 @@ const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
 ];
 const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
 
-/** Returns which parts the opening has revealed so far. The verdict appears with Ravi's reply. */
+/**
+ * Returns whether the guided intro has revealed the mode selector (`rule`) and the verdict. The verdict appears
+ * with the reply to the client Ravi.
+ */
 function revealedParts({ openingStep, facts }: State): {
   readonly rule: boolean;
   readonly verdict: boolean;
@@ -181,7 +185,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
   const { still, wordless } = useShell();
   const beat = useApp((state) => state.openingStep);
   const rewinding = useApp((state) => state.rewinding);
-  // A modeless panel covers the column, so nothing in the column may take focus.
+  // A non-modal panel covers the side column, so nothing in that column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
   const revealed = useApp(useShallow(revealedParts));
   const replaying = useApp((state) => state.replaying);

@@ -1,6 +1,6 @@
 /**
- * Prerenders the opening's first frame at build time, with the same components that later take over. The map is
- * rendered in four sizes, and a media query picks one.
+ * Prerenders the guided intro's first frame at build time, with the same components that later take over. The map
+ * is rendered in four sizes, and a media query picks one.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
@@ -46,7 +46,6 @@ function stillShell(): ShellContext {
 
 export { outlines } from '../base/icons/devanagari.ts';
 
-/** Returns the prerendered markup of #root. */
 export function firstFrame(): string {
   const shell = stillShell();
   const still = { label: en.app.mapOf, seaName: en.map.sea, canDraw: false };

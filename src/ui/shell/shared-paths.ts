@@ -1,6 +1,6 @@
 /**
- * Shrinks the prerendered markup without changing its look: a repeated SVG path (a cable and its casing, a coast
- * and its shallows) is defined once and referenced with <use>.
+ * Shrinks the prerendered markup without changing its look: an SVG path drawn more than once (such as a cable and
+ * its outline) is defined once and referenced with <use>.
  */
 
 /** Minimum length of path data to share. Shorter paths are smaller than a reference. */

@@ -1,4 +1,3 @@
-/** Names the enabled injected bugs in one sentence. */
 import type { RaftEvidence, Scenario } from '../../engine/index.ts';
 import { enabledBugs } from '../../store/run/fault-status.ts';
 import type { InjectedBugName } from '../../store/run/bugs.ts';
@@ -20,7 +19,6 @@ export async function loadEnabledBugsText(
   return bugs.length === 0 ? null : enabledBugsSentence(await loadBugMessages(language), bugs);
 }
 
-/** Describes the evidence from a run that violated a safety property. */
 export function evidenceText(
   words: Messages,
   { hunt: { evidence } }: BugMessages,

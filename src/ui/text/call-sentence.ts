@@ -1,4 +1,3 @@
-/** Describes the log events of a leader that calls other services. */
 import type { CallNote } from '../../engine/index.ts';
 import { nameOrId, placeName } from '../../i18n/names.ts';
 import type { SentenceParts, TextContext } from './parts.ts';

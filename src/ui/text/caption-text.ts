@@ -47,7 +47,6 @@ export const plainCaption = (main: string, small: string | null = null): Caption
   small,
 });
 
-/** Returns the current caption, for both the opening and free play. */
 export function captionText(words: Messages, state: CaptionState): CaptionText {
   if (state.openingStep === null) return freeText(words, state);
   const { opening } = words;
@@ -98,7 +97,7 @@ function agreeText(words: Messages, { facts, slice, scenario }: CaptionState): s
   });
 }
 
-/** Summarizes an in-flight payment, for use before the opening's facts are available. */
+/** Summarizes a payment still in flight, for the guided intro's caption before the payment's result is known. */
 function inFlightPayment(scenario: Scenario, open: OperationRecord) {
   const client = scenario.clients[open.client]?.id ?? '';
   return { client, amount: amountAsked(open), outcome: open.outcome };
@@ -128,7 +127,8 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // The refusal was shown while Ravi's payment was in flight, so now describe that payment.
+  // The caption about the refused payment was already shown while Ravi's payment was in flight, so now describe
+  // Ravi's.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
@@ -148,7 +148,7 @@ function refusal(words: Messages, asha: OperationFact): string {
     : words.opening.refused({ place });
 }
 
-/** After a violation, the caption explains its cause; the verdict board states the violation itself. */
+/** After a violation, the caption explains its cause; the verdict box states the violation itself. */
 function verdictText({ opening }: Messages, { slice }: CaptionState): CaptionText {
   if (slice.verdict !== 'violated') return plainCaption(opening.replay);
   return { ...plainCaption(opening.bothToldYes), aside: opening.engineersAp };
@@ -196,7 +196,6 @@ function decidingSide(state: CaptionState): Group | undefined {
   );
 }
 
-/** Returns the caption when there is no partition: other faults, rerouted links, or a healthy network. */
 function joinedText(words: Messages, state: CaptionState): string {
   const { free } = words;
   const { slice, scenario, lock } = state;
@@ -264,7 +263,6 @@ export function strandedText(
   return words.free.stranded({ names: list(names, words.and), many: names.length > 1 });
 }
 
-/** Returns the hosts that are crashed or paused at the playhead. */
 function outOfAction({ scenario, run, playhead, slice }: CaptionState): ReadonlySet<string> {
   const out = new Set<string>();
   for (const [host, { paused }] of Object.entries(slice.faults.hosts)) if (paused) out.add(host);
@@ -282,7 +280,10 @@ function outOfAction({ scenario, run, playhead, slice }: CaptionState): Readonly
 const without = (hosts: readonly string[], out: ReadonlySet<string>): readonly string[] =>
   hosts.filter((host) => !out.has(host));
 
-/** Returns the partition caption under quorum levels: a payment needs both quorums, a balance check only R. */
+/**
+ * Returns the caption for a partition under quorum settings: a payment needs the read and the write quorum, a
+ * balance check only the read quorum.
+ */
 function byLevelsText(words: Messages, state: CaptionState, cut: string): string {
   const { free } = words;
   const { slice } = state;
@@ -308,7 +309,6 @@ export function levelsInForce(
   return { writes: write, reads: read, standIns };
 }
 
-/** Returns the mode's name, followed by its quorum levels if they are tunable. */
 export function modeWithLevelsText(
   { rule, rules }: Messages,
   scenario: Scenario,

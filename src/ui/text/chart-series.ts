@@ -1,4 +1,3 @@
-/** Converts a run's per-second metrics into points for the dashboard's charts. */
 import { SECOND } from '../../engine/internal.ts';
 import type { Availability, Micros, SecondSummary } from '../../engine/index.ts';
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
@@ -42,7 +41,10 @@ export function requestsIn(
 export const recentSeconds = ({ seconds, time }: Metrics): SecondSummary[] =>
   seconds.slice(-RECENT - 1).filter(({ at }) => at + SECOND > time - RECENT * SECOND);
 
-/** Counts recent requests in the current period, for one side or, if `side` is null, for the whole network. */
+/**
+ * Counts recent requests since the network last changed, for one side of a partition or, if `side` is null, for
+ * the whole network.
+ */
 export function recentRequests(metrics: Metrics, side: ShownSide | null): Availability {
   const { periods } = metrics;
   const counts = recentSeconds(metrics).flatMap((second) => requestsIn(metrics, second));

@@ -1,11 +1,10 @@
-/** A client's current location: its home, or the site it was moved to. */
 import type { ClientSettings, OperationRecord } from '../../engine/index.ts';
 import type { State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { homeName, placeName } from '../../i18n/names.ts';
 import { livesAsDrawn } from './map-choice.ts';
 
-/** Names a client's home: a neighbourhood for the opening's own clients, otherwise the site's name. */
+/** Names a client's home: a neighbourhood for the guided intro's clients, otherwise the site's name. */
 export const homeOf = (words: Messages, client: ClientSettings): string =>
   livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
 
@@ -18,7 +17,6 @@ export const askedHost = (
 interface Whereabouts {
   /** The host that the client was moved to, or null if the client is at home. */
   readonly movedTo: string | null;
-  /** Display name of the client's current location. */
   readonly place: string;
 }
 
@@ -35,8 +33,8 @@ export function whereIs(
 }
 
 /**
- * Returns the host that a client dropped at `place` would use. `place` is a host, a city or the client's home
- * site. Null if its service has no replica there.
+ * Returns the host that a client would use if dragged to `place`: a host, a city or the client's home site. Null
+ * if the client's service has no replica there.
  */
 export function hostAt(
   { scenario }: Pick<State, 'scenario'>,

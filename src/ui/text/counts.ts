@@ -1,4 +1,3 @@
-/** Counts operations for the two meters, grouped by the side of the partition they were on. */
 import type { OperationRecord } from '../../engine/index.ts';
 import { requestsSinceCut } from '../../store/run/meter-counts.ts';
 import type { State } from '../../store/state/state.ts';
@@ -30,8 +29,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Returns one row per side of the partition. Without a partition, or if one can split a city, returns one row per
- * city that has or had clients.
+ * Returns the rows of answered requests: one per side of the partition. Without a partition, or if a partition
+ * could split a city, one per city that has or had clients.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;
@@ -75,8 +74,8 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
 }
 
 /**
- * Returns the ids of operations involved in violations: for a fork, all payments from the same version (as in "See
- * why"); otherwise the blamed operation.
+ * Returns the ids of operations involved in violations: for a fork, all payments that started from the same
+ * version; otherwise the operation that the checker blames.
  */
 export function violatingOperationIds({ slice }: Pick<MeterState, 'slice'>): readonly number[] {
   const { operations, violations } = slice;

@@ -2,7 +2,6 @@ import type { LogEvent, DynamoNote } from '../../engine/index.ts';
 import type { PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
-/** Describes a log event that comes from the Dynamo protocol. */
 export function dynamoSentence(
   { inside }: TextContext,
   line: LogEvent,

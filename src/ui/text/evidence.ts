@@ -1,4 +1,3 @@
-/** Text for verdicts: a violation's summary, or an order that explains all replies. "See why" has the details. */
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/index.ts';
 import { isServed } from '../../engine/internal.ts';
 import type { Outcomes } from '../../store/run/recounts.ts';
@@ -6,7 +5,6 @@ import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
 import { amountAsked } from './phone-text.ts';
 
-/** The context needed to describe a run's operations and violations. */
 export interface EvidenceContext {
   readonly words: Messages;
   readonly scenario: Scenario;
@@ -14,8 +12,8 @@ export interface EvidenceContext {
 }
 
 /**
- * Returns, in order, all acknowledged payments that started from the same version as a fork in `violations`. This
- * includes payments beyond the two needed as proof.
+ * For each fork in `violations` (two payments that started from one version), returns all acknowledged payments
+ * from that version, in order, not only the two needed as proof.
  */
 export function rivalsAmong(
   operations: Iterable<OperationRecord>,
@@ -28,7 +26,10 @@ export function rivalsAmong(
   const payments = [...operations].filter(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
-  /** Blamed payments by starting version. Ids alone are ambiguous: all wallets start at version 0. */
+  /**
+   * The payments that the checker blames, by the version they started from. Each entry is a list because version
+   * ids are not unique: all wallets start at version 0.
+   */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
     const same = blamed.get(one.seen?.id);
@@ -60,7 +61,10 @@ export function clientName(
   return personName(words, scenario.clients[operation.client]?.id ?? '');
 }
 
-/** Returns a version's value in rupees as reported in some reply, never as requested. Null if none reported it. */
+/**
+ * Returns a version's value in rupees, taken from a reply and never computed from the request. Null if no reply
+ * reported it.
+ */
 export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
@@ -68,7 +72,6 @@ export function dataOf({ operations }: EvidenceContext, version: number): number
   return null;
 }
 
-/** Returns a plain-language headline for a violation, and a second line with the reason. */
 export function violationText(evidence: EvidenceContext, violation: FoundViolation): ViolationText {
   const { words } = evidence;
   const blame = evidence.operations.get(violation.blame);
@@ -77,7 +80,7 @@ export function violationText(evidence: EvidenceContext, violation: FoundViolati
   return { headline: headlineOf(evidence, violation, blame), detail: words.verdict.noOrder };
 }
 
-/** Returns the newer write that the blamed operation should have seen. */
+/** Returns the newer write that the violating operation should have seen. */
 function newerOf(
   { operations }: EvidenceContext,
   { versions }: FoundViolation,
@@ -113,7 +116,7 @@ function headlineOf(
   return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
 }
 
-/** Finds, from the proof's edges, an operation that read the newer version before the blamed one began. */
+/** Finds, from the proof's edges, an operation that read the newer version before the violating operation began. */
 function earlierReader(
   { operations }: EvidenceContext,
   { versions, edges }: FoundViolation,
@@ -150,7 +153,6 @@ function forkText(
   return { headline: n > 2 ? verdict.several({ n, had }) : two, detail: verdict.noOrder };
 }
 
-/** Returns the operations that got a reply, which are the ones a verdict covers. */
 export function operationsWithReplies(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {
@@ -183,7 +185,6 @@ export function sequentialOrder(
   return order.length === answers.length ? order : null;
 }
 
-/** Returns the verdict board's headline when there is no violation. */
 export function plainHeadline(
   { verdict: text }: Messages,
   verdict: Verdict,

@@ -1,4 +1,3 @@
-/** The message catalogues and name lookups needed to describe faults. */
 import type { Scenario } from '../../engine/index.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -10,7 +9,6 @@ export interface FaultTextContext {
   readonly words: Messages;
   readonly says: FaultMessages;
   readonly scenario: Scenario;
-  /** Returns a replica's display name, given its host id. */
   readonly nameOf: (host: string) => string;
   /** Returns a link's name with its article, e.g. "the harbour cable". */
   readonly cableOf: (fibre: string) => string;
@@ -32,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Returns the location of a client connected to `host`: that host, or (`home` is true) the client's own site if it
- * uses its default host elsewhere.
+ * Returns where to show a client connected to `host`: at that host or, if that is its default host and lies at
+ * another site, at the client's own site (then `home` is true).
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,
@@ -46,5 +44,4 @@ export function standsAt(
   return { home, place: home ? homeOf(words, who) : nameOf(host) };
 }
 
-/** Capitalizes the first letter. */
 export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);

@@ -1,4 +1,3 @@
-/** Formats a run's metrics for the dashboard and the comparison view. */
 import type { Availability, Scenario } from '../../engine/index.ts';
 import { focusOf, focusOptions } from '../../store/run/focus.ts';
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
@@ -12,7 +11,10 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 export const COUNTS_BELOW = 20;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
-/** Low enough that a side serving reads but refusing writes is rated degraded, not unavailable. */
+/**
+ * Availability below this is rated bad. It is low so that a side serving reads but refusing writes is rated only
+ * degraded.
+ */
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, adding a decimal rather than rounding to 0 or 100. */
@@ -45,7 +47,7 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
   `var(--led-side-${pattern})`;
 
-/** A side that only keeps data for other services is asked by no client, and has no availability. */
+/** False for a side of a partition that only stores data for other services, and so has no availability to show. */
 export const hasClients = (
   { clients, services }: Scenario,
   { closed, hosts }: ShownSide,

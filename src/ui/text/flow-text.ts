@@ -1,4 +1,3 @@
-/** An operation of a flow in words: what its phone knows, its calls, and the caption. */
 import type { Key, Micros, Scenario } from '../../engine/index.ts';
 import type { SystemText, Trail, TrailCall } from '../../engine/internal.ts';
 import { anyBroken } from '../../store/run/fault-status.ts';
@@ -11,20 +10,20 @@ import type { FlowMessages } from '../../i18n/flows/en.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import type { MarkKind } from '../base/icons/icons.tsx';
 import type { Ticket } from './phone-text.ts';
-import { withSettings } from './setting-text.ts';
+import { fillInSettings } from './setting-text.ts';
 
 export interface FlowWords {
   readonly words: Messages;
   readonly says: FlowMessages;
-  /** The system's own; empty for a plain scenario. */
+  /** The case study's own texts; empty if the scenario is not a case study. */
   readonly text: SystemText;
   readonly scenario: Scenario;
 }
 
 const lookUp = ({ text, scenario }: FlowWords, key: string): string | undefined =>
-  Object.hasOwn(text, key) ? withSettings(text[key], scenario) : undefined;
+  Object.hasOwn(text, key) ? fillInSettings(text[key], scenario) : undefined;
 
-/** The people whose phones have this key, else its name. */
+/** Names the interactive clients that use this key, or else the key itself. */
 export function ownerOf(
   { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
   key: Key,
@@ -37,7 +36,7 @@ export function ownerOf(
 const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
-/** The system's sentence with this key, in which `$payer`, `$payee`, `$source`, `$target` and `$amount` are filled in. */
+/** The case study's sentence with this key, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
 function sentence(speech: FlowWords, key: string, trail: Trail): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(speech.words, address.split(':')[0]!);
@@ -64,7 +63,7 @@ export const paymentText = (speech: FlowWords, { to, amount }: Trail): string =>
 export const trailName = (speech: FlowWords, trail: Trail): string =>
   `${payerOf(speech, trail)}: ${paymentText(speech, trail)}`;
 
-/** Returns the phone's receipt, based only on the replies that the phone received. */
+/** Returns the receipt that a client sees, based only on the replies that it received. */
 export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> {
   const { phone } = speech.says;
   const { outcome: usual } = speech.words;
@@ -105,7 +104,10 @@ const REASONS = [
   'partition-limit',
 ] as const;
 
-/** When a Pending phone asks again, and how many earlier payments it still waits for. */
+/**
+ * Says when a client whose payment is pending will next poll for its status, and how many of its earlier payments
+ * are still pending.
+ */
 export function checksText(
   { says }: FlowWords,
   { nextCheckAt, earlier }: Trail,
@@ -122,7 +124,10 @@ export function callName(speech: FlowWords, { name, act, of, amount }: TrailCall
   return of === undefined ? `${verb} ${rupees(amount)}` : verb;
 }
 
-/** What the callee did with a call. One that commits or undoes another is done once that one has changed. */
+/**
+ * A call's effect at the callee. A commit or undo call counts as done once it has changed the state of the earlier
+ * call that it targets.
+ */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
   if (act === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
@@ -140,13 +145,13 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // A call that the flow gave up on may have been done all the same.
+  // A call that the caller stopped retrying may still have taken effect.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer ? answered : isOverdue ? silent : 'sent';
   return { mark, text: parts.filter(Boolean).join(' · ') };
 }
 
-/** Of a message that carries on a phone's operation; undefined: the usual one. */
+/** Map label for a message that belongs to an interactive client's operation. Undefined means use the default label. */
 export function flightLabel(
   speech: FlowWords,
   flight: FlightFrame,
@@ -159,16 +164,15 @@ export function flightLabel(
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
   if (call) return callName(speech, call);
-  // The slice may not have this call yet.
+  // Show a placeholder for a call between services that the run summary does not include yet.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
 }
 
-/** No cable is cut, nobody is blocked, and no host is down. */
 const isWhole = (slice: RunSummary): boolean =>
   !anyBroken(slice) && Object.values(slice.serviceSigns ?? {}).every(({ value }) => value !== null);
 
-/** Null: it is over, for its phone too. */
+/** The caption for a multi-step payment's current stage. Null once it has finished and its client knows the outcome. */
 function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): string | null {
   const { caption } = speech.says;
   const { stage, table, calls, operation, lateReply } = trail;
@@ -192,7 +196,7 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
   return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
 }
 
-/** Which callee of the flow that is looked at is out of its reach. */
+/** The caption naming a service that the displayed multi-step transaction needs to call but cannot reach. */
 function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);
   const { caption } = says;
@@ -218,7 +222,7 @@ function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): 
   return unheard ? caption.unheard(unheard.name) : null;
 }
 
-/** Null: the playground's caption is right. */
+/** The caption for a run with multi-step transactions (`Flow`). Null means use the normal caption. */
 export function flowCaption(
   speech: FlowWords,
   slice: RunSummary,

@@ -1,4 +1,4 @@
-/** Filters log events to the focused service and key. Network events always pass. */
+/** Filters log events to the service and key being viewed. Network events always pass. */
 import type { LogEvent, Scenario } from '../../engine/index.ts';
 import { isAbout, focusOf, focusOptions } from '../../store/run/focus.ts';
 import { isMultiReplicaEvent } from './kinds.ts';
@@ -20,7 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Per-replica counts are not recorded, so count each remaining replica once.
+    // After filtering, the repeat count per replica is unknown, so count each remaining replica once.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -1,4 +1,3 @@
-/** A directed pair of hosts, the unit in which the user blocks or holds traffic. */
 import type { HostPairSummary } from '../../i18n/faults/shapes.ts';
 
 export type DirectedHostPair = readonly [from: string, to: string];

@@ -1,4 +1,3 @@
-/** How to describe an intervention: as applied, as having no effect, or as undone. */
 import type { Intervention } from '../../engine/index.ts';
 import { settingOf } from '../../store/run/fault-settings.ts';
 import type { Notice, UntimedIntervention } from '../../store/state/state.ts';

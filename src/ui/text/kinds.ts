@@ -1,4 +1,3 @@
-/** Classifies log events by category, by the hosts involved, and by repeat count. */
 import type { LogEvent, Happening, Scenario } from '../../engine/index.ts';
 import type { Places } from './places.ts';
 
@@ -66,7 +65,7 @@ const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
   'write-lost': 'verdicts',
 };
 
-/** Event kinds merged across replicas into one log line, whose `all` holds the replicas' slots. */
+/** Event kinds that are merged across replicas into one log line, whose `all` field lists those replicas' indices. */
 const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
   'became-pre-candidate',
   'lost-leader',

@@ -1,4 +1,3 @@
-/** Turns a lesson's texts, readings, conditions and actions into display text. */
 import type {
   Bet,
   BetOption,
@@ -81,7 +80,7 @@ export function readingValueText(
   return unit === 'percent' ? `${value}\u00a0%` : count(value);
 }
 
-/** Formats a reading and its value, e.g. "Ravi sees: ₹400". */
+/** Formats a named metric and its value, e.g. "Ravi sees: ₹400". */
 export const readingText = (
   context: LessonTextContext,
   name: string,
@@ -105,7 +104,6 @@ export const optionText = (context: LessonTextContext, lesson: Lesson, option: B
 export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet: Bet): string =>
   lessonTextOf(context, lesson, bet.ask) ?? `${readingName(context, bet.options[0]!.if[0]![0])}?`;
 
-/** Returns the button label for a lesson action. */
 export function lessonActionText(
   { words, says: messages }: LessonTextContext,
   scenario: Scenario,
@@ -139,7 +137,6 @@ export function lessonActionText(
     : deeds.other;
 }
 
-/** Returns the label of the single button of a step that waits for the user. */
 export function gateText(
   context: LessonTextContext,
   scenario: Scenario,
@@ -150,7 +147,10 @@ export function gateText(
   return areBoth ? context.says.deeds.bothPay : lessonActionText(context, scenario, acts[0]!);
 }
 
-/** Returns a step's caption with its readings filled in. `readings` is null while they are being computed. */
+/**
+ * Returns a lesson step's caption with its metric values filled in. `readings` is null while they are being
+ * computed.
+ */
 export function stepText(
   context: LessonTextContext,
   { lesson, step, scenario }: { lesson: Lesson; step: LessonStep; scenario: Scenario },

@@ -1,4 +1,3 @@
-/** Decides which map a scenario needs: the hand-drawn Mumbai map, a generated city map, or the map of India. */
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
@@ -52,7 +51,7 @@ export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
   return home !== undefined && home[0] === lon && home[1] === lat;
 }
 
-/** True if the client has both the id and the position of one of the opening's clients. */
+/** True if the client has the same id and position as one of the guided intro's clients. */
 export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
   const at = MUMBAI.clients[id]?.at;
   return at !== undefined && at[0] === lon && at[1] === lat;

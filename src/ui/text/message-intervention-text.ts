@@ -1,4 +1,3 @@
-/** Describes a single network message and the user's interventions on it. */
 import type { Intervention, MessageName } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../store/state/state.ts';
 import { personName } from '../../i18n/names.ts';

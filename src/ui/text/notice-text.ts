@@ -4,7 +4,6 @@ import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
 import { fibreName, inGroupName, personName, placeName } from '../../i18n/names.ts';
 
-/** Returns the localized text for a notice's key and parameters. */
 export function noticeText(words: Messages, notice: Notice): string {
   const { notices } = words;
   const { key, parameters } = notice;
@@ -60,7 +59,6 @@ export function noticeText(words: Messages, notice: Notice): string {
   }
 }
 
-/** Describes the undone action, as a phrase for use within a sentence. */
 function undoneText(words: Messages, { parameters }: Notice): string {
   const { undone } = words;
   const text = (name: string): string => String(parameters[name] ?? '');

@@ -1,4 +1,3 @@
-/** Display names of replicas, links, clients and operations, for building event log sentences. */
 import type { LogEvent, OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
 import { parentOperation } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -8,7 +7,6 @@ import { fibreName, personName } from '../../i18n/names.ts';
 import { amountAsked, changeVerb } from './phone-text.ts';
 import type { Places } from './places.ts';
 
-/** The message catalogues and scenario data needed to build sentences. */
 export interface TextContext {
   readonly words: Messages;
   readonly inside: InsideMessages;
@@ -32,7 +30,6 @@ export function operationName(context: TextContext, record: OperationRecord): st
     : whose.add({ name, amount });
 }
 
-/** Supplies the names used in the sentence for one log event. */
 export class SentenceParts {
   private readonly context: TextContext;
   private readonly line: LogEvent;
@@ -42,7 +39,7 @@ export class SentenceParts {
     this.line = line;
   }
 
-  /** Slot of the replica that logged the event, or of the first one if several did. */
+  /** Index (slot) of the replica that logged the event, or of the first one if several did. */
   private get slot(): number {
     const { slot, all } = this.line;
     return slot < 0 ? (all[0] ?? 0) : slot;
@@ -102,14 +99,12 @@ export class SentenceParts {
     return many ? this.context.inside.feed.whose.crowd : operationName(this.context, record);
   }
 
-  /** Names a version by the operation that wrote it. */
   version(id: OperationId): string {
     const { whose } = this.context.inside.feed;
     return this.what(id, id === 0 ? whose.initial : whose.unnamed);
   }
 }
 
-/** The log event payloads of kind `K`. */
 export type HappeningOfKind<K extends LogEvent['happening']['kind']> = Extract<
   LogEvent['happening'],
   { kind: K }

@@ -1,4 +1,4 @@
-/** The receipt that a phone shows for its last operation. It contains only what the client can know. */
+/** The receipt that a client sees for its last operation. It contains only what the client can know. */
 import type { Change, OperationRecord, Replacement, DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
@@ -70,7 +70,10 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
 
-/** Builds the receipt for an operation. `host` serves this phone; `shown` is its last value, if not a number. */
+/**
+ * Builds the receipt for an operation. `host` serves the client; `shown` is the client's last known value, if that
+ * is not a number.
+ */
 export function ticketText(
   words: Messages,
   operation: OperationRecord,

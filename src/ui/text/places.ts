@@ -4,9 +4,9 @@ import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
 
 export interface Places {
-  /** Returns the host id of a replica slot, or null if the slot is invalid. */
+  /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostAt: (slot: number) => string | null;
-  /** Returns the host id of replica `id` in the service that `slot` belongs to. */
+  /** Returns the host id of replica `id` in the same service as the replica with scenario-wide index `slot`. */
   readonly hostOf: (slot: number, id: number) => string | null;
   readonly nameOf: (host: string | null) => string;
 }

@@ -1,4 +1,3 @@
-/** Describes validation problems in a draft, file or link, using the editor's field names and display units. */
 import type { Scenario, Problem } from '../../engine/index.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -12,7 +11,6 @@ import type { Amount, WarningLike } from '../../i18n/problems.ts';
 import { shownIn, unitOf } from './units.ts';
 import { wordsAt } from './words-at.ts';
 
-/** The message catalogues needed to describe validation problems. */
 export interface ProblemTextContext {
   readonly words: Messages;
   readonly says: EditorMessages;
@@ -162,7 +160,6 @@ export const scenarioWarningText = (
     fibre: (id) => fibreName(words, id),
   });
 
-/** Returns the text of a notice about an opened link or file: an error, a warning or a revision mismatch. */
 export function openedText(context: ProblemTextContext, notice: Notice): string {
   const { problems, says: editorText } = context;
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);

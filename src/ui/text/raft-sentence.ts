@@ -2,7 +2,6 @@ import { focusOf } from '../../store/run/focus.ts';
 import type { RaftNote } from '../../engine/index.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
-/** Describes a log event that comes from the Raft protocol. */
 export function raftSentence(
   { inside, scenario }: TextContext,
   parts: SentenceParts,

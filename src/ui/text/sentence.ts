@@ -1,6 +1,6 @@
 /**
- * Turns log events into sentences. The switches are exhaustive and use the typed catalogue, so a new event kind
- * without a sentence does not compile.
+ * Turns log events into sentences. The switch statements are exhaustive and the texts are typed, so a new event
+ * kind without a sentence does not compile.
  */
 import type { LogEvent, Mode, OperationId } from '../../engine/index.ts';
 import { amountAsked, ticketText, changeVerb } from './phone-text.ts';

@@ -3,7 +3,7 @@ import type { KeySettings, Scenario } from '../../engine/index.ts';
 import { duration, rupees } from '../../i18n/format.ts';
 
 /** Fills in `$limit`, the first terminal's floor limit, and `$batch`, the first clearing centre's interval. */
-export function withSettings(sentence: string | undefined, { services }: Scenario) {
+export function fillInSettings(sentence: string | undefined, { services }: Scenario) {
   const first = (kind: KeySettings['kind']) =>
     Object.values(services)
       .flatMap(({ keys = {} }) => Object.values(keys))

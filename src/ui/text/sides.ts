@@ -1,4 +1,3 @@
-/** Names the sides of a partition by city, even where each of a city's hosts is a site of its own. */
 import type { Scenario } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
@@ -25,7 +24,10 @@ export const hasTornCities = (scenario: Scenario): boolean => {
   return hasCities(scenario) && new Set(cities).size < cities.length;
 };
 
-/** Names partition sides, with host counts for split cities, e.g. "Delhi, Bengaluru and Mumbai (1/3)". */
+/**
+ * Names the given sides of a partition. A city that is split shows its share of hosts, e.g. "Delhi, Bengaluru and
+ * Mumbai (1/3)".
+ */
 export function sideName(
   words: Messages,
   scenario: Scenario,

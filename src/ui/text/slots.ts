@@ -1,4 +1,7 @@
-/** Returns the slots of a service's replicas. Slots are numbered consecutively across all services. */
+/**
+ * Returns the slots of a service's replicas. A slot is a replica's index when the replicas of all services are
+ * numbered consecutively.
+ */
 import type { Scenario } from '../../engine/index.ts';
 
 export function slotsOf({ services }: Scenario, service: string): readonly number[] {

@@ -1,4 +1,3 @@
-/** The three message catalogues that are lazy-loaded with the timeline. */
 import { createContext, use, useMemo } from 'react';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import { loadFaultMessages, loadInside, loadTime } from '../../i18n/catalogues.ts';

@@ -1,4 +1,3 @@
-/** Names a branch by the settings in which it differs from the current run. */
 import type { Run } from '../../engine/index.ts';
 import { tunableValues } from '../../store/run/numbers.ts';
 import { capital } from './fault-text-context.ts';

@@ -1,4 +1,3 @@
-/** Timeline text: interventions, branch names and the events at a given time. */
 import type { LogEvent, Intervention, Run } from '../../engine/index.ts';
 import { runDifference, modeOfRun } from '../../store/run/branch-tree.ts';
 import type { BranchNode } from '../../store/run/branch-tree.ts';
@@ -21,7 +20,6 @@ export interface TimelineTextContext {
   readonly hand: FaultTextContext;
 }
 
-/** Returns the name of the scenario's partition that consists of exactly these links, or null. */
 function cutNamed({ words, scenario }: FaultTextContext, cut: readonly string[]): string | null {
   const known = scenario.cuts.find(
     ({ fibres }) => fibres.length === cut.length && fibres.every((fibre) => cut.includes(fibre)),
@@ -65,7 +63,6 @@ export function interventionPhrases(
   ];
 }
 
-/** The fields of a branch that its name depends on. */
 type NameableBranch = Pick<BranchNode, 'name' | 'run' | 'until'>;
 
 /** Returns a branch's given name, or else a description of how it differs from the current run. */
@@ -123,8 +120,8 @@ export function branchDisplayNames(
 }
 
 /**
- * Describes the most significant difference in a branch's interventions: faults and repairs before client
- * requests, larger shifts before smaller. Null if there is none.
+ * Describes the most significant way in which a branch's interventions differ from the current run's. Faults and
+ * repairs outrank client requests, and larger moves in time outrank smaller. Null if none differ.
  */
 function interventionDifference(
   context: TimelineTextContext,
@@ -162,7 +159,10 @@ function lineText({ feed, hand: faultContext }: TimelineTextContext, line: LogEv
   return sentenceOf(feed, line);
 }
 
-/** Describes the events at the time that a step led to, or the interventions if no event was logged. */
+/**
+ * Describes the events at the time that the user stepped to, or the interventions at that time if no event was
+ * logged.
+ */
 export function steppedText(
   context: TimelineTextContext,
   { at, lines }: Stepped,

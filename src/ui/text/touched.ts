@@ -1,4 +1,3 @@
-/** Describes, for the event log, a message that the user intervened on. */
 import type { Happening } from '../../engine/index.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 

@@ -27,7 +27,6 @@ const UNITS: Readonly<Record<string, DisplayUnit>> = {
   readShare: 'percent',
 };
 
-/** Returns a field's display unit, based on the last segment of its path. */
 export function unitOf(path: string): DisplayUnit {
   return UNITS[path.slice(path.lastIndexOf('.') + 1)] ?? 'none';
 }

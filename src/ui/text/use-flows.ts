@@ -1,4 +1,7 @@
-/** What the page needs where flows run or writes add up. It loads on demand, with its sentences. */
+/**
+ * Lazy-loads the formatter and texts for runs with multi-step transactions (`Flow`), values that sum their writes,
+ * or several services.
+ */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
@@ -20,7 +23,7 @@ function isWanted({ scenario }: State): boolean {
 
 const NO_TEXT = {};
 
-/** Null until it has loaded, and in a run that needs none of it. */
+/** Returns null until the text has loaded, and in runs that do not need it. */
 export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
@@ -33,7 +36,7 @@ export function useFlowWords() {
   );
 }
 
-/** The phone that made the latest operation of a flow, and the id of that operation. */
+/** Returns the client and id of the most recently started multi-step transaction (`Flow`). */
 export function latestOf({ flows }: RunSummary): { client: string; id: number } | undefined {
   const [latest] = Object.entries(flows?.trails ?? {}).toSorted(
     ([, a], [, b]) => b.operation.invokedIndex - a.operation.invokedIndex,
@@ -41,7 +44,10 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
   return latest && { client: latest[0], id: latest[1].operation.id };
 }
 
-/** The phone that paid last, unless another was chosen since. */
+/**
+ * Returns the client whose multi-step transaction is traced: the one that started the latest, unless the user has
+ * chosen another since.
+ */
 export function followedIn(slice: RunSummary, chosen: Screen['followed']): string | undefined {
   const latest = latestOf(slice);
   const isChosen =
@@ -56,6 +62,6 @@ export function useTrail(): Trail | undefined {
   return useApp(({ slice }) => slice.flows?.trails[followedIn(slice, chosen) ?? '']);
 }
 
-/** The playhead in quarters of a second, so that a countdown does not render with every frame. */
+/** The playhead rounded down to 250 ms, so that a countdown does not re-render on every frame. */
 export const useCoarseTime = (): number =>
   useApp(({ playhead }) => playhead - (playhead % 250_000));

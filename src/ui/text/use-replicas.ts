@@ -1,6 +1,6 @@
 /**
- * Replica states for the map's value labels, taken from frames. Re-renders only on change, together with store
- * updates.
+ * Replica states for the map's value labels, read from animation frames. To save renders, a change is applied
+ * together with the next store update.
  */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';

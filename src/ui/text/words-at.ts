@@ -4,7 +4,6 @@ import { valueKindOfKey } from '../../store/run/focus.ts';
 import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 
-/** Returns the data type of the key that the field at `path` concerns: a client's key, or a scripted request's. */
 function valueKindAt({ services, clients, timeline }: Scenario, path: string): StoredValueKind {
   const [list, item = '', , named] = path.split('.');
   const act = list === 'timeline' ? timeline[Number(item)] : undefined;

@@ -20,7 +20,6 @@ export function holdLifeline(
   held?.catch(() => undefined);
 }
 
-/** Workers that the page terminated on purpose. */
 const closed = new WeakSet<Worker>();
 
 /** Terminates a worker from the page, and suppresses any further events from it. */

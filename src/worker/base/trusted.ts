@@ -14,7 +14,6 @@ interface Policy {
 
 let policy: Policy | null = null;
 
-/** Returns a trusted script URL, or the plain string in a browser without Trusted Types. */
 function trusted(url: string | URL): string {
   const { trustedTypes } = globalThis as { readonly trustedTypes?: Factory };
   policy ??= trustedTypes?.createPolicy('cap-local', { createScriptURL: (own) => own }) ?? null;
@@ -32,7 +31,6 @@ export const Worker = function openWorker(url: URL, options?: WorkerOptions) {
   return worker;
 } as unknown as typeof globalThis.Worker;
 
-/** Registers the service worker for offline use. Rejects if the browser forbids it. */
 export async function keepOffline(): Promise<void> {
   await navigator.serviceWorker?.register(trusted('./sw.js'));
 }

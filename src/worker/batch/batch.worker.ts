@@ -1,11 +1,10 @@
-/** Entry point of the batch worker: connects it to the clock and to the page. */
 import { holdLifeline } from '../base/lifeline.ts';
 import { examiner } from './examine.ts';
 import type { ToExaminer } from './examine.ts';
 import { searchForBug } from './bug-search.ts';
 import { measureExperiment } from './measure.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
-import { sample } from './sample.ts';
+import { runSamples } from './sample.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -18,12 +17,13 @@ const examine = examiner();
 function begin(question: ToTrial | ToExaminer): void {
   if (question.kind === 'hunt') searchForBug(question, post);
   else if (question.kind === 'measure') measureExperiment(question, post, () => performance.now());
-  else if (question.kind === 'sample') sample(question, post);
+  else if (question.kind === 'sample') runSamples(question, post);
   else examine(question, (answer) => self.postMessage(answer, []));
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<ToTrial | ToExaminer>) => {
-  // A batch blocks the event loop, so first wait until the lifeline lock requested earlier is held.
+  // A batch blocks the event loop, so first wait until this worker holds the Web Lock by which the page detects
+  // its death (lifeline.ts).
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

@@ -1,4 +1,3 @@
-/** Searches for a run in which an injected bug violates its property, using the swarm's random systems and faults. */
 import {
   BUGS,
   locateViolation,
@@ -9,7 +8,7 @@ import {
 import type { Bug, Run, SwarmRun } from '../../engine/index.ts';
 import type { BugSearchResult, FromTrial, HuntQuestion } from './messages.ts';
 
-/** Maximum number of runs: the same budget that the swarm has for any bug. */
+/** Maximum number of runs to try: the same budget that the randomized (swarm) tests have for finding any bug. */
 const MAX_RUNS = 2000;
 /** Maximum runs spent shrinking the failing run; small, because the user is waiting. */
 const MAX_SHRINK_RUNS = 60;

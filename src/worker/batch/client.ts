@@ -1,4 +1,3 @@
-/** Clients of the batch worker, which runs many simulations and is closed when done or cancelled. */
 import { closeWorker } from '../base/lifeline.ts';
 import type { FromExaminer, ToExaminer } from './examine.ts';
 import type { FromTrial, ToTrial } from './messages.ts';

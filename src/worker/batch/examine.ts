@@ -1,7 +1,3 @@
-/**
- * Evaluates lessons in a worker: grades their steps, takes readings of the learner's run, and tries other seeds
- * and settings.
- */
 import {
   LessonEvaluator,
   markStep,
@@ -18,9 +14,15 @@ import type {
   RunMoment,
 } from '../../engine/index.ts';
 
-/** A bet is rechecked on this many seeds, counting from 1 and skipping the lesson's own. */
+/**
+ * The answer to a lesson's prediction question is rechecked on this many seeds, counting from 1 and skipping the
+ * lesson's own seed.
+ */
 const SEEDS = 20;
-/** Total simulated microseconds for all those seeds, so a long bet gets fewer. */
+/**
+ * Total simulated microseconds for rechecking one prediction question, so a question with a long run gets fewer
+ * seeds.
+ */
 const SEEDS_BUDGET = 1_200_000_000;
 
 export type ToExaminer =
@@ -31,7 +33,7 @@ export type ToExaminer =
       readonly sitting: RunMoment;
       readonly before: RunMoment | null;
     }
-  /** Checks whether option `right` is also the correct one under other seeds. */
+  /** Checks whether option `right` of a prediction question is also the correct answer under other seeds. */
   | {
       readonly kind: 'seeds';
       readonly lesson: Lesson;
@@ -79,7 +81,10 @@ function* answersTo(question: ToExaminer, reader: LessonEvaluator): Generator<Fr
   }
 }
 
-/** Returns the request handler. It retains the last run read, so that later readings continue from there. */
+/**
+ * Returns the request handler. It keeps the last simulation, so that later requests for metrics continue it
+ * instead of starting over.
+ */
 export function examiner(): (question: ToExaminer, post: (answer: FromExaminer) => void) => void {
   const reader = new LessonEvaluator();
   return (question, post) => {

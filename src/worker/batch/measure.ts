@@ -1,10 +1,12 @@
-/** Runs an experiment's simulations and posts intermediate results periodically. */
 import { EXPERIMENTS, estimateRows, customExperiment, runExperiment } from '../../engine/index.ts';
 import type { CustomQuorumSystem, ExperimentSample } from '../../engine/index.ts';
 import type { FromTrial, MeasureQuestion } from './messages.ts';
 
 const REPORT_EVERY_MS = 250;
-/** Results are recomputed for each report, so wait this many times as long as that took before the next. */
+/**
+ * Each progress report recomputes all results. To limit that overhead, wait this many times the last report's
+ * duration before the next.
+ */
 const BACKOFF_FACTOR = 10;
 
 export function measureExperiment(

@@ -12,28 +12,25 @@ import type {
 } from '../../engine/index.ts';
 import type { Readings } from '../../engine/internal.ts';
 
-/** Request to try random runs with an injected bug until one violates the bug's target property. */
 export interface HuntQuestion {
   readonly kind: 'hunt';
   readonly mistake: Bug['name'];
-  /** The first seed. */
   readonly from: number;
 }
 
-/** Request to run a laboratory experiment, given by its id or as a user-defined system. */
 export interface MeasureQuestion {
   readonly kind: 'measure';
   readonly experiment: string | CustomQuorumSystem;
 }
 
-/** A run, and the readings to take at each of these times, which ascend. */
+/** A run, and the named metrics (`Readings`) to measure in it at each of `times`, which must be ascending. */
 export interface Sample {
   readonly run: Run;
   readonly readings: Readings;
   readonly times: readonly Micros[];
 }
 
-/** For each time, the values by name. Null: the run could not be made. */
+/** The metrics' values by name, one record per time. Null if the run could not be simulated. */
 export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
 
 export interface SampleQuestion {
@@ -43,7 +40,6 @@ export interface SampleQuestion {
 
 export type ToTrial = HuntQuestion | MeasureQuestion | SampleQuestion;
 
-/** A run that violated its property, shrunk to few faults. */
 export interface BugSearchResult {
   readonly seed: number;
   readonly promise: string;
@@ -53,7 +49,7 @@ export interface BugSearchResult {
 }
 
 export type FromTrial =
-  /** One for each sample, in their order. */
+  /** Sent once per sample, in order. */
   | { readonly kind: 'sampled'; readonly values: Sampled }
   /** Progress: this many runs so far, none violating the property. */
   | { readonly kind: 'tried'; readonly runs: number }

@@ -1,4 +1,3 @@
-/** Simulates runs one after the other, and reports the readings of each. */
 import { simulationFor, valuesOf } from '../../engine/internal.ts';
 import type { FromTrial, Sample, SampleQuestion } from './messages.ts';
 
@@ -10,12 +9,12 @@ function valuesAt({ run, readings, times }: Sample) {
   });
 }
 
-export function sample({ samples }: SampleQuestion, post: (message: FromTrial) => void): void {
+export function runSamples({ samples }: SampleQuestion, post: (message: FromTrial) => void): void {
   for (const one of samples) {
     try {
       post({ kind: 'sampled', values: valuesAt(one) });
     } catch {
-      // Settings that do not fit together spoil only their own run.
+      // Invalid settings fail only this sample, not the batch.
       post({ kind: 'sampled', values: null });
     }
   }

@@ -1,4 +1,3 @@
-/** Entry point of the checker worker: connects it to the clock and to the page. */
 import { holdLifeline } from '../base/lifeline.ts';
 import type { ToJudge } from './messages.ts';
 import { serveJudge } from './serve.ts';

@@ -1,4 +1,3 @@
-/** Channel to a history-checking worker. Closing it cancels the check. */
 import type { FromJudge, ToJudge } from './messages.ts';
 import { closeWorker } from '../base/lifeline.ts';
 import { Worker } from '../base/trusted.ts';
@@ -14,7 +13,6 @@ export type OpenJudge = (
   died: (detail: string) => void,
 ) => CheckerChannel;
 
-/** The worker's URL is relative to this file, so the app works under any base path. */
 export const openJudge: OpenJudge = (onMessage, died) => {
   const worker = new Worker(new URL('./check.worker.ts', import.meta.url), { type: 'module' });
   worker.addEventListener('message', (event: MessageEvent<FromJudge>) => onMessage(event.data));

@@ -1,4 +1,3 @@
-/** A consistency model report prepared for the page, with each proof converted to an explanation. */
 import {
   isRegisterAt,
   modelReportOf,
@@ -31,13 +30,16 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/** Builds the model report for the current run. Operations carry no values, because the page describes them itself. */
+/**
+ * Checks the current run against each consistency model. The report's operations carry no values, because the page
+ * already has them.
+ */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,
   copies: ReplicaConvergence,
 ): ExplainedModelReport {
-  // The models apply only to registers, so skip other operations.
+  // The consistency models apply only to registers, so skip operations on other data types.
   const positions = [...all.keys()].filter((at) => {
     const { service, op } = all[at]!;
     return isRegisterAt(services[service]!, op.key);
@@ -67,7 +69,10 @@ export function explainedReportOfRun(
   return { ...report, rungs: Object.fromEntries(rungs) as ExplainedModelReport['rungs'] };
 }
 
-/** Builds the model report for an imported history. Null if it is unreadable or not of registers. */
+/**
+ * Checks an imported history against each consistency model. Null if it is unreadable or is not a history of
+ * registers.
+ */
 export function explainedReportOfImported(
   record: ReadRecord,
   judged: JudgedRecord,

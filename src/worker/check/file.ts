@@ -15,7 +15,6 @@ export interface JudgePorts {
   readonly wallMs: () => number;
 }
 
-/** Bytes read per chunk. */
 const PIECE = 2 ** 20;
 const REPORT_EVERY_MS = 100;
 /** Maximum histories per message, so that the page can process a message between two frames. */
@@ -23,7 +22,6 @@ const BATCH_SIZE = 100;
 /** Only this many histories are reported per verdict; the rest are just counted. */
 const MAX_REPORTED = 1000;
 
-/** Buffers results that have not been posted to the page yet. */
 class ProgressReporter {
   private readonly ports: JudgePorts;
   private readonly counts: Record<HistoryFinding, number> = {

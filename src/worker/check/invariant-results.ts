@@ -1,4 +1,3 @@
-/** Business invariant results prepared for the page: the first violation and the operations that show it. */
 import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/index.ts';
 import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/index.ts';
 import { operationDescriber } from '../../history-io/explain.ts';
@@ -10,7 +9,6 @@ type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>
 export interface InvariantReport {
   readonly rule: DomainInvariantKey;
   readonly verdict: Verdict;
-  /** Number of replies or elements checked against the invariant. */
   readonly checked: number;
   readonly first: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
   /** History indices of the operations that show the first violation. */

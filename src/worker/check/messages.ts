@@ -22,12 +22,11 @@ export type { Explanation, JudgedRecord, WrittenFormat };
 /** The verdict on one history of a file; `broken` if it could not be parsed. */
 export type HistoryFinding = Verdict | 'broken';
 
-/** Request to check the histories in a file. */
 export interface FileQuestion {
   readonly kind: 'file';
   readonly file: Blob;
   readonly name: string;
-  /** The model to check against. Null means the one that the file declares or its operations suggest. */
+  /** The data model to check against. Null means the one that the file declares or its operations suggest. */
   readonly model: RecordedModel | null;
   /** Index of one history to check against every consistency model, or null to check all histories. */
   readonly only: number | null;
@@ -52,18 +51,16 @@ export interface JudgedHistory {
   readonly place: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
-  /** All models that support the history's operations, if no model was specified. Otherwise empty. */
+  /** If no data model was specified, all those that support the history's operations. Otherwise empty. */
   readonly fits: readonly RecordedModel[];
 }
 
-/** A history's results for the consistency models and the business invariants. */
 export interface HistoryReport {
   /** Results per consistency model. Null if the history is not of registers, which the models require. */
   readonly ladder: ExplainedModelReport | null;
   readonly rules: readonly InvariantReport[];
 }
 
-/** Why a check failed: the file could not be read, or the checker threw. */
 export type CheckFailure = 'unreadable' | 'broke';
 
 export type FromJudge =
@@ -71,7 +68,6 @@ export type FromJudge =
       readonly kind: 'judged';
       /** Histories checked since the last message, up to a cap per verdict. */
       readonly histories: readonly JudgedHistory[];
-      /** Running totals per verdict. */
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /** Progress from 0 to 1: how much of the file is read, and how much of the current history is explained. */
       readonly read: number;

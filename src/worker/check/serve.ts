@@ -1,4 +1,3 @@
-/** The checker's message handling, independent of the Worker API. It retains the current run's history. */
 import type { OperationRecord } from '../../engine/index.ts';
 import { runText } from '../../history-io/run-histories.ts';
 import { judgeFile } from './file.ts';
@@ -8,7 +7,6 @@ import { applyListDelta } from '../shared/slice-delta.ts';
 import { explainedReportOfRun } from './explained-report.ts';
 import { invariantsOfRun } from './invariant-results.ts';
 
-/** Returns the handler for messages from the page. */
 export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
   let history: readonly OperationRecord[] = [];
   return (message) => {

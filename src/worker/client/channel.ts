@@ -2,7 +2,6 @@ import { closeWorker } from '../base/lifeline.ts';
 import { Worker } from '../base/trusted.ts';
 import type { FromWorker, ToWorker } from '../shared/messages.ts';
 
-/** The page's connection to an engine worker. */
 export interface WorkerChannel {
   readonly post: (message: ToWorker, transfer: ArrayBuffer[]) => void;
   readonly close: () => void;
@@ -14,7 +13,6 @@ export type OpenChannel = (
   died: () => void,
 ) => WorkerChannel;
 
-/** Starts the real engine worker. Its URL is relative to this file, so the app works under any base path. */
 export const openWorker: OpenChannel = (onMessage, died) => {
   const worker = new Worker(new URL('../run/engine.worker.ts', import.meta.url), {
     type: 'module',

@@ -24,14 +24,16 @@ import { Watchdog } from './watchdog.ts';
 
 const FREE: Cost = { ms: 0, operations: 0, until: 0 };
 
-/** Client-side state of a run that the worker hosts. */
 interface Hosted {
   /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
   checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
   shown: boolean;
-  /** The scenario as first received. Reused for all of the run's checkpoints, so that the page need not re-render. */
+  /**
+   * The scenario object as first received. Reusing it for all of the run's checkpoints keeps its identity stable,
+   * which avoids re-renders.
+   */
   scenario: Scenario | undefined;
 }
 
@@ -43,13 +45,19 @@ export class EngineClient {
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
   private channel: WorkerChannel | null = null;
-  /** Messages deferred until the next `watch`. Null means messages are posted immediately. */
+  /**
+   * Messages to the worker that are deferred until the next watchdog tick (`watch`). Null means messages are
+   * posted immediately.
+   */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
   private answered = 0;
   private frameAsked = false;
-  /** True if the focus or the open panels changed after the pending frame was requested, so it is incomplete. */
+  /**
+   * True if the viewed service, key or open panels changed after the pending frame was requested, so that frame
+   * will lack their data.
+   */
   frameOvertaken = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
@@ -61,7 +69,7 @@ export class EngineClient {
   private readonly studies = new Map<RunQuery['kind'], RunQuery>();
   /** Which panels are open. Resent for every new worker and run. */
   watching = { feed: false, inside: false };
-  /** The service and key that the user chose to focus on, or null. Resent for every new worker and run. */
+  /** The service and key that the user chose to view, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
   cost = FREE;
@@ -182,7 +190,6 @@ export class EngineClient {
     this.post({ type, runId: this.runId, question: ++this.question, time });
   }
 
-  /** Applies the interventions of another run to this one. */
   adopt(time: Micros, interventions: Run['interventions']): void {
     this.post({ type: 'adopt', runId: this.runId, question: ++this.question, time, interventions });
   }
@@ -310,7 +317,8 @@ export class EngineClient {
   }
 
   private onMessage(message: FromWorker): void {
-    // Also applies to a fetch for a replaced run, because the current run waits behind it.
+    // Note a code download even if it is for a replaced run, because the worker serves the current run only after
+    // it finishes.
     this.watchdog.heard(message.type === 'fetching');
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;
@@ -321,7 +329,7 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore a frame that a resumed run requested before it was paused.
+        // A resumed run may still deliver a frame that was requested before it was paused; ignore it.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);

@@ -1,4 +1,3 @@
-/** Callbacks through which `EngineClient` reports a run's events to the page. */
 import type { Micros, Scenario } from '../../engine/index.ts';
 import type { Frame } from '../shared/frame.ts';
 import type {
@@ -19,9 +18,7 @@ export interface EngineListener {
   readonly onIntervened: (result: InterventionResult) => void;
   /** Reports progress while seeking: the simulation has reached `time`, but not yet the target. */
   readonly onReached: (time: Micros, metrics?: Metrics) => void;
-  /** Delivers the result of a query about the current run. */
   readonly onFound: (found: RunQueryResult) => void;
-  /** Called after a silent or dead worker was replaced. */
   readonly onReplaced: () => void;
   /** Called if the current run cannot be simulated further, or code that it needs failed to load. */
   readonly onRunFailed: (detail: string, why: RunFailure) => void;

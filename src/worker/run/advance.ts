@@ -4,7 +4,6 @@
  */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
-/** Runs to `target`, applying each recorded intervention at its time. */
 export function advanceSimulation(
   simulation: Simulation,
   interventions: readonly Intervention[],

@@ -1,4 +1,7 @@
-/** What the map shows of the data beyond the value of one key: other services' signs, and what led to the value. */
+/**
+ * Extra data for the map besides the displayed key's value: the value labels of other services, and each host's
+ * share of a summed value.
+ */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -6,7 +9,7 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** The key of the first phone that it has, else its first. */
+/** Returns the key of the first client that uses one of the service's keys, or else the service's first key. */
 function shownKeyOf({ services, clients }: Scenario, service: string): Key | undefined {
   const { initial } = services[service]!;
   const phone = clients.find(({ key }) => key !== undefined && Object.hasOwn(initial, key));
@@ -74,7 +77,10 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
   );
 }
 
-/** `asked`: the operations on what is looked at. */
+/**
+ * Computes the map's extra data (`Holdings`). `asked` holds the operations on the service and keys being viewed
+ * (`looked`).
+ */
 export function holdingsOf(
   simulation: Simulation,
   looked: Focus,

@@ -1,12 +1,12 @@
 /**
- * Records, while simulating ahead, the times at which Auto speed should slow down: a user operation or one of its
- * messages starts or ends, the leader changes, or a planned intervention occurs. Has no effect on the run.
+ * Records, while simulating ahead, the times at which automatic playback speed should slow down: a user operation
+ * or one of its messages starts or ends, the leader changes, or a planned intervention occurs. Has no effect on
+ * the run.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
 import type { Outlook } from '../shared/messages.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
-/** A sorted set of times. */
 class Moments {
   private times: Micros[] = [];
 
@@ -37,7 +37,6 @@ export class Horizon {
   /** Sorted times of the planned client requests. The next field indexes the first one not yet reached. */
   private requestTimes: readonly Micros[] = [];
   private nextRequest = 0;
-  /** Slots of the current leaders. */
   private readonly leaders: number[] = [];
   private leadersSeenAt: Micros = 0;
   private seenOperations = 0;
@@ -47,7 +46,10 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /** Restarts from the simulation's current time: keeps earlier moments and discards later ones. */
+  /**
+   * Restarts from the simulation's current time: keeps the slow-down times recorded before it and discards later
+   * ones.
+   */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);
@@ -86,7 +88,6 @@ export class Horizon {
     if (now <= this.watchUntil) this.watchFlights(simulation);
   }
 
-  /** Summarizes what lies ahead of `shown`, in a run simulated up to `until`. */
   outlook(shown: Simulation, until: Micros): Outlook {
     const userOps = userOperationMap(shown);
     const flights = userOps.size > 0 ? shown.flights(0) : [];
@@ -101,18 +102,17 @@ export class Horizon {
     };
   }
 
-  /** Returns the first recorded moment after `time`, or null if none is known. */
+  /** Returns the first time after `time` at which playback should slow down, or null if none is known. */
   next(time: Micros): Micros | null {
     const [user, other] = [this.userMoments.next(time), this.otherMoments.next(time)];
     return user !== null && other !== null ? Math.min(user, other) : (user ?? other);
   }
 
-  /** Returns the first moment after `time` that belongs to a user operation, or null. */
   nextUserMoment(time: Micros): Micros | null {
     return this.userMoments.next(time);
   }
 
-  /** Updates the set of leaders and returns true if it changed. Cheaper than scanning the protocol's notes. */
+  /** Updates the set of leaders and returns true if it changed. Cheaper than scanning the protocol's event log. */
   private findLeaders(simulation: Simulation): boolean {
     const { leaders } = this;
     this.leadersSeenAt = simulation.now;

@@ -18,8 +18,8 @@ const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Maximum cost of a clone, as a fraction of the time spent simulating between two clones. Later copy-on-write of
- * their shared state costs twice as much again.
+ * Maximum cost of a clone, as a fraction of the time spent simulating between two clones. Copy-on-write of the
+ * state that they share later adds twice that cost.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
@@ -29,7 +29,6 @@ export class Keyframes {
   /** Keyframes in time order. The first is the run's start and is never dropped. */
   private keyframes: Keyframe[];
   private eventMs = 0;
-  /** Events and wall time over everything simulated so far. */
   private readonly total = { events: 0, ms: 0 };
   private copyMs = 0;
 
@@ -43,14 +42,12 @@ export class Keyframes {
     return this.keyframes.map((keyframe) => keyframe.time);
   }
 
-  /** Records that simulating `events` events took `ms` wall milliseconds. */
   measured(events: number, ms: number): void {
     if (events > 0) this.eventMs += (ms / events - this.eventMs) * 0.2;
     this.total.events += events;
     this.total.ms += ms;
   }
 
-  /** Estimates the wall milliseconds needed to simulate this many events. */
   costOf(events: number): number {
     const { total } = this;
     return (total.ms / Math.max(1, total.events)) * events;
@@ -93,7 +90,6 @@ export class Keyframes {
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }
 
-  /** Drops the keyframe whose removal leaves the smallest gap. */
   private thin(): void {
     let drop = 1;
     let best = Infinity;

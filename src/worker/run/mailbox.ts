@@ -1,7 +1,8 @@
 /**
- * Lazy-loads the full engine in front of `serve`. A Raft run on the opening's topology starts at once; any other
- * run, or a mid-run mode switch, first loads the validation schema, Dynamo and the other topologies, and messages
- * queue in order meanwhile. The first injected fault triggers a prefetch, since a mode change is likely next.
+ * Wraps `serve` so that the full engine loads only when needed. A Raft run on the guided intro's topology starts
+ * at once; any other run, or a mid-run mode switch, first loads the validation schema, Dynamo and the other
+ * topologies, while messages queue in order. The first injected fault triggers a prefetch, since a mode change is
+ * likely next.
  */
 import {
   composeSimulation,
@@ -17,11 +18,10 @@ import type { ServePorts } from './serve.ts';
 type CreateSimulation = (run: Run) => Simulation;
 
 export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
-  /** Loads the full engine's `createSimulation`. Called again by the next load if it fails. */
+  /** Loads the full engine's `createSimulation`. If that fails, it is called again for the next run that needs it. */
   readonly loadFullEngine: () => Promise<CreateSimulation>;
 }
 
-/** Returns the handler for messages from the page. */
 export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   let fullEngine: CreateSimulation | null = null;
   /** Messages queued during a fetch, or null if no fetch is in progress. */
@@ -31,7 +31,8 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // Prefer the full engine: it gives the same results for a plain run and supports all later interventions.
+      // Prefer the full engine once loaded: it gives the same results as the Raft-only one and supports all later
+      // interventions.
       if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');

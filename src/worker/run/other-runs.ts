@@ -1,4 +1,7 @@
-/** The runs under other strategies or modes that readings refer to. They follow the playhead, and start again if it goes back. */
+/**
+ * Caches simulations under other strategies or modes, for metrics that compare with them. They advance with the
+ * playhead, and restart on rewind.
+ */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
@@ -15,7 +18,10 @@ type Measurement = Parameters<OtherRuns>[0];
 export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
-  /** Simulates what these readings need, a stride at a time. Runs that they do not need are dropped. */
+  /**
+   * Simulates the other runs that these metrics refer to, yielding between steps, and drops any cached run that
+   * they do not need.
+   */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();
     const keyOf = (one: Measurement): string => JSON.stringify(otherRun(one, simulation));
@@ -43,7 +49,7 @@ export class OtherRunCache {
       while (other.now < now) {
         const before = other.now;
         other.runUntil(Math.min(now, before + STRIDE));
-        // It has reached a limit of the engine.
+        // No progress means that the run has hit an engine limit.
         if (other.now === before) break;
         if (other.now < now) yield;
       }

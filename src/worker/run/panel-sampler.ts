@@ -41,7 +41,7 @@ export class PanelSampler<T> {
     return this.take(simulation);
   }
 
-  /** True if no sample is outstanding for `now`. */
+  /** True if the panel needs no new sample for `now`: it is closed, or that time was already sampled. */
   settled(now: Micros): boolean {
     return !this.isOpen || this.sampledAt === now;
   }

@@ -1,4 +1,3 @@
-/** Builds the frame that the map draws from a simulation's current state, without side effects. */
 import { isRelayed, sidesOf } from '../../engine/index.ts';
 import type {
   Flight,
@@ -16,22 +15,25 @@ import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.t
 import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** How long a dropped message's cross stays on the map. In simulated time, so that seeking is reproducible. */
+/**
+ * How long the cross that marks a dropped message stays on the map. In simulated time, so that seeking is
+ * reproducible.
+ */
 export const CROSS_STAYS: Micros = 1_500_000;
-/** Crosses of background messages such as heartbeats vanish sooner, or they would clutter the cut. */
+/**
+ * The crosses that mark dropped background messages, such as heartbeats, vanish sooner, or they would pile up on a
+ * cut link.
+ */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 
-/** Returns the key whose value the map and the phones show. */
 export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
 
-/** Returns all user-initiated operations by id, finished or not. */
 export function userOperationMap(simulation: Simulation): Map<OperationId, OperationRecord> {
   const userOps = new Map<OperationId, OperationRecord>();
   for (const record of simulation.hands) userOps.set(record.id, record);
   return userOps;
 }
 
-/** True if a message serves a user-initiated operation. */
 export function servesUserOperation(
   flight: Flight,
   userOps: { has(id: OperationId): boolean },
@@ -180,7 +182,6 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   });
 }
 
-/** Returns the frame at the simulation's current time. `scenario` supplies the focus. */
 export function takePicture(
   simulation: Simulation,
   scenario: Scenario = simulation.scenario,

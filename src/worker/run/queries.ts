@@ -1,6 +1,6 @@
 /**
- * Answers the timeline's queries: event counts, the next step, and comparison with another branch. Lazy-loaded
- * with the first query. Long work is time-sliced and never affects the displayed run.
+ * Answers the timeline's queries: event counts, the next or previous event, and comparison with another branch.
+ * Lazy-loaded with the first query. Long work is time-sliced and never affects the displayed run.
  */
 import { casesOf, evaluate } from '../../engine/internal.ts';
 import type { CaseGroup, Reading } from '../../engine/internal.ts';
@@ -14,9 +14,9 @@ import { RunHost, STRIDE } from './run-host.ts';
 import type { HostPorts } from './run-host.ts';
 import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
 
-/** How far beyond the latest time shown a forward step is searched for. */
+/** How far beyond the latest time shown to search for the next event. */
 const SEARCHED: Micros = 60_000_000;
-/** Simulated time between checks during that search. */
+/** Simulated time between checks while searching for the next event. */
 const LOOK_EVERY: Micros = 250_000;
 /** Wall time after which simulating the compared run yields. */
 const HALT_MS = 4;
@@ -24,7 +24,6 @@ const HALT_MS = 4;
 type Report = (found: RunQueryResult) => void;
 /** A job that yields wherever it can be suspended or abandoned. */
 type Work = Generator<undefined, void, undefined>;
-/** A query in progress, and the run as it was when the query began. */
 interface Job {
   readonly run: Run;
   readonly work: Work;
@@ -37,7 +36,6 @@ function versionsIn(simulation: Simulation): string {
   return simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.id).join();
 }
 
-/** Runs the queries of one hosted run. */
 export class QueryRunner {
   private readonly host: RunHost;
   private readonly ports: HostPorts;
@@ -46,7 +44,7 @@ export class QueryRunner {
   private readonly jobs = new Map<RunQuery['kind'], Job>();
   /** The branch compared last, cached because the next query is likely about it at another time. */
   private other: { readonly branch: number; readonly host: RunHost } | null = null;
-  /** Cached step times for the timeline's counts, which are requested repeatedly during playback. */
+  /** Cached event times for the timeline's per-column counts, which are requested repeatedly during playback. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
   private readonly otherRuns = new OtherRunCache();
 
@@ -152,7 +150,10 @@ export class QueryRunner {
     this.end(query, by === 'narrated' ? yield* this.rest(from, scout) : null);
   }
 
-  /** Returns the time from which no replica's value changes any more, at the latest `scout`'s time. */
+  /**
+   * Returns the time from which the replicas already hold the values that they hold in `scout`, a simulation run
+   * further ahead.
+   */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
     const last = versionsIn(scout);
@@ -162,7 +163,6 @@ export class QueryRunner {
     return rests.now;
   }
 
-  /** Advances a clone of the current run to `time`, yielding between steps. */
   private *bring(simulation: Simulation, time: Micros): Work {
     while (simulation.now < time) {
       this.host.advance(simulation, Math.min(time, simulation.now + STRIDE));
@@ -170,14 +170,17 @@ export class QueryRunner {
     }
   }
 
-  /** Reports a step at `at`, with the log events of that instant. `there` must have reached `at`. */
+  /**
+   * Reports that the search found an event at `at`, with the log lines of that instant. The simulation `there`
+   * must have reached `at`.
+   */
   private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
     const { kind, question, by, direction } = query;
     const lines = there.chronicle.filter(({ last }) => last === at);
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Reports that there is no further step. `end` is where a narrated walk-through ends, or null. */
+  /** Reports that the search found no further event. `end` is the time at which presenter view should stop, or null. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }

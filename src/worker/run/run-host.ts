@@ -48,13 +48,16 @@ export interface HostPorts {
 
 /** Step size of the look-ahead simulation: shorter than any network hop, so that no message is missed. */
 export const STRIDE: Micros = 5_000;
-/** Simulated time ahead of the playhead that is computed urgently, in case playback speeds up. */
+/** This much simulated time ahead of the playhead is computed at full priority, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
 /** Fraction of the time budget for simulating beyond SOON, since frames and compared runs need the CPU more. */
 const BACKGROUND_SHARE = 0.25;
 /** Within this distance, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
-/** Re-cloning a keyframe to share its history saves enough memory only above this many operations. */
+/**
+ * `shown` is re-cloned from a keyframe to share history with `scout`, but only after this many new operations;
+ * fewer would save too little memory.
+ */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
@@ -77,7 +80,7 @@ export class RunHost {
     takeInspection(simulation, this.focusedScenario),
   );
   private slices = new SliceThrottle();
-  /** The page's focus, if it overrides the scenario's. */
+  /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
   /** Throws what `createSimulation` throws for a run that cannot be simulated. */
@@ -114,7 +117,6 @@ export class RunHost {
     return { ms: this.keyframes.costOf(events), operations: operations.length, until: now };
   }
 
-  /** The scenario with the page's focus applied. */
   get focusedScenario(): Scenario {
     return withFocus(this.scenario, this.focus);
   }
@@ -126,12 +128,10 @@ export class RunHost {
     return simulation;
   }
 
-  /** Advances a clone of this run to `target`, applying the run's interventions. */
   advance(simulation: Simulation, target: Micros): void {
     advanceSimulation(simulation, this.run.interventions, target);
   }
 
-  /** Times of the retained keyframes, for tests and the inspector. */
   get keyframeTimes(): readonly Micros[] {
     return this.keyframes.times;
   }
@@ -177,7 +177,6 @@ export class RunHost {
     };
   }
 
-  /** Sets the focus, effective from the next frame. */
   lookAt(focus: Scenario['shown'] | null): void {
     this.focus = focus;
     this.slices.forget();
@@ -194,7 +193,6 @@ export class RunHost {
     this.inside.open(open);
   }
 
-  /** Makes the next frame resend the run summary and all panel data. */
   resendAll(): void {
     this.slices.forget();
     this.feed.forget();
@@ -202,8 +200,8 @@ export class RunHost {
   }
 
   /**
-   * Applies interventions just after `time`, forking the run if that is before the frontier. Those without effect
-   * are dropped; the rest form one undo step.
+   * Applies interventions just after `time`, forking the run if later times were already shown. Those without
+   * effect are dropped; the rest form one undo step.
    */
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
@@ -216,7 +214,6 @@ export class RunHost {
     for (const untimed of requested) {
       const intervention: Intervention = { ...untimed, at };
       const refused = changed.intervene(intervention);
-      // Report only the first refusal.
       if (refused) refusal ??= refused;
       else made.push(intervention);
     }
@@ -255,7 +252,7 @@ export class RunHost {
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
-    // Save a branch only if the run was played on after the undo.
+    // Save the current run as a branch only if playback continued after the undo.
     if (this.frontier > this.begunAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
     const earlier = this.run.interventions.filter(({ at }) => at <= same);
@@ -292,7 +289,8 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // Reset the per-listener state: the new listener has received and requested nothing.
+    // A different listener on the page takes over, and it has received and requested nothing yet, so reset that
+    // state.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -307,7 +305,7 @@ export class RunHost {
     );
   }
 
-  /** Resimulates with the full engine if the run began on the reduced one. The results are identical. */
+  /** Resimulates with the full engine if the run began on the Raft-only one. The results are identical. */
   private useFullEngine(): void {
     if (this.shown.whole) return;
     const { now } = this.shown;
@@ -345,7 +343,8 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // On reaching the awaited time, clone `scout` rather than resimulating from a keyframe.
+    // When `scout` reaches the time that the page is waiting for, clone it rather than resimulating from a
+    // keyframe.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -353,7 +352,6 @@ export class RunHost {
     return keyframes.offer(scout, afterMs, wallMs);
   }
 
-  /** Restarts the look-ahead from `simulation`, with the playhead at `now`. */
   private goOn(simulation: Simulation, now: Micros): void {
     this.shown = simulation;
     this.playhead = now;
@@ -386,8 +384,8 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // `shown` duplicates the history that it simulates itself, so re-clone periodically to share memory with
-    // `scout`.
+    // `shown` builds its own copy of the history as it runs. Re-clone it from a keyframe periodically, so that it
+    // shares memory with `scout`.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -39,7 +39,7 @@ const PROGRESS_MS = 125;
 interface Senders {
   readonly slices: SliceSender;
   readonly feed: FeedSender;
-  /** Answers queries. Created on the first one. */
+  /** Answers the timeline's queries. Created when the first query arrives. */
   scholar?: QueryRunner;
   /** Wall time at which a long seek began or last sent metrics. Undefined if none is in progress. */
   progressMs?: number | undefined;
@@ -52,7 +52,6 @@ function progressOf(host: RunHost, senders: Senders, nowMs: number): { metrics?:
   return { metrics: measureMetrics(host.ahead, host.focusedScenario) };
 }
 
-/** Posts the requested frame or, while a seek is still catching up, its progress. */
 function answerFrame(
   { post, wallMs }: ServePorts,
   host: RunHost,
@@ -76,7 +75,6 @@ function answerFrame(
 
 type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
 
-/** Applies an intervention, adopt, undo, redo or repair-all request to the host. */
 function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
   if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
   if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
@@ -84,7 +82,6 @@ function applyChange(host: RunHost, request: ChangeRequest): InterventionResult 
   return host[request.type](request.time);
 }
 
-/** Starts a query, lazy-loading the query code if necessary. */
 function startQuery(
   ports: ServePorts,
   host: RunHost,
@@ -102,14 +99,12 @@ function startQuery(
   });
 }
 
-/** Returns a host for the checkpoint, reusing `known` and its simulation if it hosts the same run. */
 function hostOf(checkpoint: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
   if (!known?.plays(checkpoint.run)) return new RunHost(checkpoint, ports);
   known.take(checkpoint);
   return known;
 }
 
-/** Updates the focus, or which panels' data the next frames include. */
 function updateSubscriptions(
   host: RunHost,
   senders: Senders | undefined,
@@ -128,7 +123,6 @@ function postFailure({ post }: ServePorts, runId: RunId, error: unknown): void {
   post({ type: 'trouble', runId, why: 'broke', detail }, []);
 }
 
-/** Returns the handler for messages from the page. */
 export function serve(ports: ServePorts): (message: ToWorker) => void {
   const hosts = new Map<RunId, RunHost>();
   const senders = new Map<RunId, Senders>();
@@ -163,7 +157,6 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     });
   };
 
-  /** Registers a run with fresh delta state and tells the page that it is loaded. */
   const present = (runId: RunId, host: RunHost, slices = new SliceSender()): void => {
     hosts.set(runId, host);
     resting.delete(runId);

@@ -1,4 +1,7 @@
-/** Throttles run summaries: one is sent if it changed or its hash is a second old, at most five times a second. */
+/**
+ * Throttles run summaries to five a second. One is sent if its content changed, or after a second to refresh the
+ * trace hash.
+ */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
 import { sliceKey, takeSlice } from './slice.ts';
@@ -13,13 +16,11 @@ export class SliceThrottle {
   private sentMs = -Infinity;
   private frameAt: Micros = -1;
 
-  /** Forces the next frame to send a summary, after the run has changed. */
   forget(): void {
     this.key = '';
     this.checkedAt = -1;
   }
 
-  /** True if the summary for `now` has been sent. */
   settled(now: Micros): boolean {
     return this.checkedAt === now;
   }
@@ -33,8 +34,8 @@ export class SliceThrottle {
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;
-    // A paused frame always gets its own summary, so that its figures are exact. A skipped frame stays unsettled,
-    // and the page asks again.
+    // Skip an unchanged summary only while the playhead is moving, so that a paused frame's numbers are exact. A
+    // skipped frame is not marked `settled`, so the page asks again.
     if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
     this.key = nextKey;

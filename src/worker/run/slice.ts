@@ -1,4 +1,3 @@
-/** Derives the run summary, which feeds the panels, phones and chips, from a simulation. */
 import { SECOND } from '../../engine/internal.ts';
 import type {
   ClientId,
@@ -21,7 +20,6 @@ import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { refusingIn } from './refusing.ts';
 
-/** Returns the version and value that an operation's reply reported, or null if it reported none. */
 function reportedValue(record: OperationRecord): Value | null {
   if (record.outcome === 'declined') return record.seen ?? null;
   if (record.outcome !== 'ok') return null;
@@ -50,7 +48,7 @@ function phoneOf(
     toldAt = record.finishedAt;
     latest = asOf(record);
   }
-  // Ignore the phone's operations on other keys.
+  // Ignore the client's operations on other keys.
   const last = own.findLast(({ op }) => op.key === key) ?? null;
   const waits = own.some((record) => record.outcome === null && record !== last);
   return {
@@ -78,7 +76,10 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   return signs.some((shown) => shown !== null) ? signs : null;
 }
 
-/** Returns what a read at each replica would show. Ages are rounded to seconds, so that heartbeats cause no update. */
+/**
+ * Returns what a read at each replica would show. Ages are rounded to seconds, so that the summary does not change
+ * with every heartbeat.
+ */
 function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
@@ -119,7 +120,7 @@ function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
 }
 
 /**
- * Returns the progress of a replica still short of a quorum for a pending user operation, from the newest
+ * If a user operation is waiting for a quorum, returns how many replies its replica has and needs, from the newest
  * `gathering` log event.
  */
 function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
@@ -137,7 +138,7 @@ function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
 }
 
 function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
-  // A request scheduled for this very instant may still be sent.
+  // A request scheduled for this very instant may still be sent, so do not count it as skipped.
   const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
   const [first] = skipped;
   return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
@@ -159,7 +160,8 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // Lengths suffice, because the meters already reflect how many operations have finished.
+  // Comparing list lengths is enough: an operation that finishes in place also changes `meters`, which is part of
+  // the key.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,
@@ -167,8 +169,8 @@ export function sliceKey(slice: RunSummary): string {
 }
 
 /**
- * Returns the run summary at the simulation's current time. `run` supplies the interventions; `scenario` supplies
- * the focus, to which the summary is restricted.
+ * Returns the run summary at the simulation's current time. `run` supplies the interventions; `scenario` says
+ * which service and key to summarize.
  */
 export function takeSlice(
   simulation: Simulation,

@@ -1,14 +1,16 @@
 /**
- * The times that the timeline steps between. Read from data that a simulation records anyway, so no observer is
- * needed.
+ * Finds the event times that the timeline's next and previous buttons jump between. They come from data that a
+ * simulation records anyway, so no observer is needed.
  */
 import type { StepKind, Stride } from '../shared/messages.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
-/** Step times by kind, up to the simulation's current time. */
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
-/** Returns the times at which an intervention starts or ends a fault. A storm has both. */
+/**
+ * Returns the times at which an intervention starts or ends a fault. A storm (timed message loss) gives both its
+ * start and its end.
+ */
 export function faultTimes(intervention: Intervention): readonly Micros[] {
   if ('client' in intervention || intervention.kind === 'members') return [];
   return intervention.kind === 'storm'
@@ -16,7 +18,7 @@ export function faultTimes(intervention: Intervention): readonly Micros[] {
     : [intervention.at];
 }
 
-/** Reads step times incrementally: each call returns only those since the previous call. */
+/** Reads the times of events that the timeline can step to. Each call returns only those since the previous call. */
 export class StepReader {
   private since: Micros = -1;
   private noted = 0;
@@ -48,7 +50,8 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // With background traffic, narrate only user operations; otherwise stepping would never get past it.
+    // With background traffic, presenter view stops only at user operations; otherwise there would be far too many
+    // stops.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),
@@ -62,7 +65,10 @@ export class StepReader {
 
 export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(simulation);
 
-/** Accumulates all step times of a running simulation, reading each only once. */
+/**
+ * Accumulates the times of all events that the timeline can step to in a running simulation, reading each only
+ * once.
+ */
 export class StepKeeper {
   private readonly reader = new StepReader();
   private readonly times: Record<Stride, Micros[]> = {
@@ -73,7 +79,7 @@ export class StepKeeper {
     narrated: [],
   };
 
-  /** Returns the step times in ascending order. The next call appends to the same arrays. */
+  /** Returns the event times of each kind in ascending order. The next call appends to the same arrays. */
   read(simulation: Simulation): Steps {
     const news = this.reader.read(simulation);
     for (const [stride, moments] of Object.entries(this.times))
@@ -96,7 +102,6 @@ export function nextStep(
   return nearest;
 }
 
-/** Counts the sorted `moments` that are before `time`, by binary search. */
 function before(time: Micros, moments: readonly Micros[]): number {
   let [low, high] = [0, moments.length];
   while (low < high) {
@@ -107,7 +112,10 @@ function before(time: Micros, moments: readonly Micros[]): number {
   return low;
 }
 
-/** Counts the steps between consecutive `edges`, up to `until`. Both `edges` and `steps` must be ascending. */
+/**
+ * Counts the events of each kind between consecutive `edges`, up to `until`. Both `edges` and the times in `steps`
+ * must be ascending.
+ */
 export function stepCounts(
   steps: Steps,
   edges: readonly Micros[],

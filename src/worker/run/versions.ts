@@ -15,7 +15,6 @@ interface Known {
 /** Scan state per simulation. A history only grows, so each frame processes only new operations. */
 const knownOf = new WeakMap<Simulation, Known>();
 
-/** Returns the key's acknowledged write that finished last, or null. */
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
   const { operations } = simulation;
   const known = knownOf.get(simulation) ?? { from: 0, newest: new Map() };

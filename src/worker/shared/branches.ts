@@ -1,4 +1,3 @@
-/** Records abandoned branches: in the worker after an intervention, and in the page when a run is replaced. */
 import {
   isSameRunPart,
   isSameExceptInterventions,
@@ -13,8 +12,8 @@ import type { Branch } from './slice-types.ts';
 const MAX_BRANCHES = 64;
 
 /**
- * Returns the branches with the current run added as one left at `leftAt`, or updated if it was already left
- * there. The branch counts as shown at least up to its last intervention.
+ * Returns the branches with the current run saved as a branch that the user left at `leftAt`; an existing such
+ * branch is updated. The branch counts as viewed at least up to its last intervention.
  */
 export function saveBranch(
   { branches, run, frontier }: RunCheckpoint,

@@ -9,7 +9,6 @@ export interface FeedDelta {
   /** Serial number of the oldest line retained. */
   readonly from: number;
   readonly length: number;
-  /** Lines that are new or changed since the previous delta. */
   readonly changed: readonly LogEvent[];
 }
 
@@ -23,7 +22,6 @@ export class FeedSender {
     return { from: lines[0]?.serial ?? 0, length: lines.length, changed };
   }
 
-  /** Resets the delta state after the page has closed the log and discarded its lines. */
   forget(): void {
     this.sent = new Map();
   }

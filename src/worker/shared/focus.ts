@@ -1,6 +1,6 @@
 /**
- * The page's focus: one service, and those of its keys that hold the same kind of value. All wallets are one kind;
- * a station's minutes and platform are two, as are likes and seats.
+ * The "focus" is the data that the page displays: one service, and those of its keys that hold the same kind of
+ * value. For example, all wallets are one kind, while likes and seats are two.
  */
 import type {
   ClientSettings,
@@ -12,7 +12,6 @@ import type {
   ValueUnit,
 } from '../../engine/index.ts';
 
-/** The kind of value that a key holds, for display. */
 export type StoredValueKind = 'rupees' | ValueUnit | 'count' | 'board' | 'list' | 'text';
 
 export interface Focus {
@@ -24,19 +23,25 @@ export interface Focus {
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
-  /** It keeps operations that call other services, and no value of its own. */
+  /** True if the service runs multi-step operations that call other services, and stores no value itself. */
   readonly isFlow: boolean;
-  /** A flow whose requests name a payee. */
+  /** True if the service runs multi-step transactions (`isFlow`) whose requests name a payee. */
   readonly isTransfer: boolean;
-  /** Its clients ask flows at other services, such as card terminals, which call it. */
+  /**
+   * True if clients reach the service only through multi-step transactions at other services, such as card
+   * terminals.
+   */
   readonly isBehindFlows: boolean;
-  /** Its value is the sum of its writes, so each host's part of it can be shown. */
+  /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
-  /** The checker judges the order of its answers: it neither merges nor keeps each change by itself. */
+  /** True if the checker checks the order of replies: the value is neither a CRDT nor a log of changes. */
   readonly isRegister: boolean;
-  /** What is checked of its money: that none is created, or that the ledger agrees with the answers. */
+  /** The money invariant to check: that none is created, or that the ledger agrees with the replies. */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /** It approves first and reconciles later: a ledger, a clearing centre, or an account behind flows. */
+  /**
+   * True if other services approve payments first and this one reconciles them later: a ledger, a clearing centre
+   * or an account reached through terminals.
+   */
   readonly hasFrontServices: boolean;
 }
 
@@ -81,7 +86,7 @@ const AUDITS: Readonly<Record<string, Focus['audit']>> = {
   clearing: 'reconciliation',
 };
 
-/** The kinds that keep each change by itself. */
+/** Data types that store each change as a separate entry. */
 const LOGGED = /^(account|payments|saga|two-phase|terminal|orders|clearing|flow)$/;
 
 /** Returns a key's settings by longest prefix match in `keys`, as the engine does. */
@@ -137,17 +142,19 @@ export function focusOf({ services, clients, shown }: Scenario): Focus {
   return focusFor(services, service, key);
 }
 
-/** Returns the scenario focused on `shown`, or unchanged if it has no such service and key. */
+/**
+ * Returns the scenario with `shown` as the service and key to display, or unchanged if it has no such service and
+ * key.
+ */
 export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): Scenario =>
   shown && scenario.services[shown.service]?.initial[shown.key] !== undefined
     ? { ...scenario, shown }
     : scenario;
 
-/** True if all services hold only wallets. The page then treats them as one and shows all their clients. */
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/** Returns the possible focuses: for each service, one key per kind of value. */
+/** Returns what the user can choose to view: for each service, one key per kind of value. */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isTransfer
     ? [focusOf(scenario)]
@@ -165,13 +172,13 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     return [...seen.values()];
   });
 
-/** True if a request goes to the focused service, directly or through a terminal or order book. */
+/** True if a request goes to the service being viewed, directly or through a terminal or order book. */
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
 /**
- * Returns the key that a phone uses: its own if that holds the focused kind of value, else the focused key. Null
- * if the client is not a phone of the focused service.
+ * Returns the key that an interactive client uses: its own if that holds the kind of value being viewed, else the
+ * viewed key. Null for background clients and clients of other services.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
@@ -181,14 +188,12 @@ export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSetti
   return valueKindOfKey(settings, client.key) === valueKind ? client.key : key;
 }
 
-/** Returns a predicate for operations that concern the focus. */
 export function isAbout(focus: Focus) {
   const { has } = partOf(focus);
   return (one: Pick<OperationRecord, 'service' | 'op'>): boolean =>
     isAsked(focus, one.service, one.op.key) && has(one.op.key);
 }
 
-/** Returns the filter that restricts measurements to the focused keys. */
 export const partOf = ({ service, settings, kept: valueKind, hasFrontServices }: Focus) => ({
   service,
   hasFrontServices,

@@ -1,11 +1,10 @@
 /**
  * Packs a frame (what the map draws at one instant) into a Float64Array, which transfers from worker to page
- * without copying. Layout: header {time, prefixHash, replicas, flights}, REPLICA_FIELDS per replica in slot order,
- * then FLIGHT_FIELDS per message. All fields are exact integers; `VOID` means no value.
+ * without copying. Layout: header {time, prefixHash, replicas, flights}, REPLICA_FIELDS per replica, then
+ * FLIGHT_FIELDS per message. All fields are exact integers; `VOID` means no value.
  */
 import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/index.ts';
 
-/** How prominently a message is drawn. */
 export type Weight = 'hero' | 'related' | 'background';
 
 /** The kinds of message that the map can name. */
@@ -53,7 +52,6 @@ const KIND_INDEX: ReadonlyMap<string, number> = new Map(KINDS.map((kind, index) 
 
 export const messageKind = (kind: string): MessageKind => KINDS[KIND_INDEX.get(kind) ?? 0]!;
 
-/** The replica state shown by its value label on the map. */
 export interface ReplicaFrame {
   readonly up: boolean;
   /** True if the replica keeps its state but processes nothing. Implies `up`. */
@@ -67,13 +65,12 @@ export interface ReplicaFrame {
   readonly stale: boolean;
 }
 
-/** An in-flight message at the frame's time. */
 export interface FlightFrame {
   readonly id: number;
   readonly messageClass: MessageClass;
   readonly kind: MessageKind;
   readonly weight: Weight;
-  /** Endpoints: replica slot, or client c as -(c + 1). */
+  /** Endpoints: a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;
   /** Index of the link that the message is on, or waiting to enter; -1 on the access link of `client`. */
@@ -97,7 +94,7 @@ export interface Frame {
   readonly time: Micros;
   /** 32-bit prefix of the trace hash over every event up to `time`. */
   readonly prefixHash: number;
-  /** Replica states in slot order. */
+  /** Replica states, ordered by service and then by replica. */
   readonly replicas: readonly ReplicaFrame[];
   readonly flights: readonly FlightFrame[];
 }
@@ -111,7 +108,6 @@ const ROLES = ['leader', 'follower', 'candidate', 'member'] as const;
 const CLASSES = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'] as const;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** Returns the number of doubles that a frame of this size needs. */
 export function frameLength(replicas: number, flights: number): number {
   return HEADER + replicas * REPLICA_FIELDS + flights * FLIGHT_FIELDS;
 }

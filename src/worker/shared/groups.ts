@@ -1,7 +1,3 @@
-/**
- * Computes the sides of a partition (connected groups of hosts), with the names, patterns and statements shown on
- * the map.
- */
 import {
   modePreset,
   protocolSettingsOf,
@@ -20,7 +16,6 @@ import type {
 import { focusOf } from './focus.ts';
 import type { Group } from './slice-types.ts';
 
-/** Returns the settings of the focused service. */
 export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
 
 /** Returns the names of the injected bugs in effect. Bugs of protocols that are not in use are ignored. */
@@ -111,7 +106,6 @@ function resolveQuorums(scenario: Scenario, service: ServiceSettings, mode: Mode
   return { regions, of, levels: [write, read], standIns };
 }
 
-/** Resolves a read or write consistency level to a quorum, for display. */
 function quorumNeedOf(level: ConsistencyLevelName | number, resolved: ResolvedQuorums): QuorumNeed {
   const anywhere = {
     need: levelSize(level, resolved.of),
@@ -125,7 +119,6 @@ function quorumNeedOf(level: ConsistencyLevelName | number, resolved: ResolvedQu
   return { need: levelSize(level, of), of, where };
 }
 
-/** Returns the write and read quorums of a mode, with its preset applied. */
 export function levelsOf(
   scenario: Scenario,
   mode: Mode,
@@ -157,7 +150,10 @@ export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly st
   return have * 2 > of;
 }
 
-/** Summarizes what a partition side can do, from its hosts' abilities. `isAlone` is true if only one side can pay. */
+/**
+ * Summarizes what one side of a partition can do, from which of its hosts can read and write. `isAlone` is true if
+ * only one side can accept payments.
+ */
 function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
@@ -169,16 +165,17 @@ function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Gro
 /** A payment reads before it writes, so it needs both quorums. */
 const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
-/** What a running simulation knows about the focused key, for a set of connected hosts. */
 interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /** Returns the hosts' read and write abilities, or null if a majority of voters determines them. */
+  /**
+   * Returns whether each of these hosts can read and write, or null if that depends on a majority of voters, as in
+   * Raft.
+   */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** Returns a simulation's partition sides under these cuts, and what each can do for the focused key. */
 export function groupsIn(
   simulation: Simulation,
   cut: readonly string[],
@@ -200,16 +197,16 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // On a tie, the side with the scenario's first hosts counts as smaller, so the south keeps its stripes when the
-  // rest splits further.
+  // On a tie, the side with the scenario's first hosts counts as smaller, so that South Mumbai keeps its striped
+  // fill when the other side splits further.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
 /**
- * Returns the partition sides under these cuts, smallest first; one entry if there is no partition. Without
- * `known`, every host counts as a replica, the voters are the initial ones, and only log-based modes get
- * statements.
+ * Returns the sides of the partition under these cuts, smallest first; one entry if there is none. Without `known`
+ * (facts from a running simulation), every host counts as a replica, the voters are the initial ones, and only
+ * log-based modes say what each side can do.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -226,7 +223,7 @@ export function groupsOf(
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Make no statement without a partition, or if an injected bug could falsify it.
+  // Do not say what each side can do if there is no partition, or if an injected bug could make that false.
   const silent = sides.length === 1 || enabledBugs(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -18,7 +18,6 @@ import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SliceDelta } from './slice-delta.ts';
 
-/** Identifies a hosted run. An experiment has one to three. */
 export type RunId = number;
 
 /** How far the simulation runs ahead of the playhead. */
@@ -94,7 +93,7 @@ export type ToWorker =
   | { readonly type: 'watch'; readonly runId: RunId; readonly open: boolean }
   /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
   | { readonly type: 'inspect'; readonly runId: RunId; readonly open: boolean }
-  /** Sets the service and key that value labels, phones and the verdict show. Does not change the run. */
+  /** Sets the service and key that the map, the clients' cards and the verdict show. Does not change the run. */
   | { readonly type: 'look-at'; readonly runId: RunId; readonly shown: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly runId: RunId; readonly branches: readonly Branch[] }
@@ -103,7 +102,6 @@ export type ToWorker =
   /** `rest` pauses simulation of the run and keeps its state, until `resume` or `drop`. */
   | { readonly type: 'rest' | 'resume' | 'drop'; readonly runId: RunId };
 
-/** A query from the timeline about the current run. */
 export type RunQuery =
   /** Counts the events between consecutive `edges`, which must be ascending. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
@@ -116,9 +114,12 @@ export type RunQuery =
       readonly from: Micros;
       readonly direction: 1 | -1;
     }
-  /** Cancels the pending step query. */
+  /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
-  /** Each reading is given as its JSON; that of `{casesOf: reading}` asks for its cases. */
+  /**
+   * Measures named metrics (`Reading`) at `time`. Each is serialized as JSON; `{casesOf: reading}` requests the
+   * individual cases that a metric counted.
+   */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run at `time` with a branch, given by its id and run. */
   | {
@@ -128,7 +129,6 @@ export type RunQuery =
       readonly time: Micros;
     };
 
-/** Event counts per timeline column. */
 export interface TimelineCounts {
   /** The times at the column boundaries: one more than there are counts. */
   readonly edges: readonly Micros[];
@@ -137,15 +137,18 @@ export interface TimelineCounts {
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
 
-/** The result of a timeline step: the time reached and its events. `at` is null if there is no further step. */
+/**
+ * The result of stepping to the next or previous event: the time reached and its events. `at` is null if there is
+ * no such event.
+ */
 export interface Stepped {
   readonly by: Stride;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where a narrated walk-through ends if there is no further step: the run's start, or the time after which no
-   * replica's value changes by itself. Otherwise null.
+   * Where presenter view stops if there is no further event to step to: the run's start, or the time after which
+   * no replica's value changes by itself. Otherwise null.
    */
   readonly end: Micros | null;
 }
@@ -168,21 +171,19 @@ export type RunQueryResult =
   /** The other run could not be simulated, or the query code failed to load. */
   | { readonly kind: 'failed'; readonly of: RunQuery['kind']; readonly detail: string };
 
-/** A summary of what is simulated ahead of the playhead. Used only by Auto speed. */
+/** A summary of what is simulated ahead of the playhead. Used only to set the automatic playback speed. */
 export interface Outlook {
-  /** How far the run is simulated. */
   readonly until: Micros;
   /** True if a user operation is in progress. */
   readonly userOperationOpen: boolean;
   /** True if a message of a user operation is in flight. */
   readonly userMessageInFlight: boolean;
-  /** The next time at which something worth watching starts or ends, or null if none is known. */
+  /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
-  /** The next such time that belongs to a user operation, or null. */
+  /** Like `nextMoment`, but only for events of the user's own operations. */
   readonly nextUserMoment: Micros | null;
 }
 
-/** The result of `RunHost.frame`: the run's state at one time. */
 export interface FrameAnswer {
   readonly block: Float64Array;
   readonly slice: RunSummary | null;
@@ -200,7 +201,6 @@ export interface InterventionResult {
   readonly checkpoint: RunCheckpoint;
 }
 
-/** Why a run failed: the simulation threw, or code that it needs failed to load. */
 export type RunFailure = 'broke' | 'notFetched';
 
 /** What it would cost another worker to simulate the run as far as this one has. */
@@ -209,7 +209,6 @@ export interface Cost {
   readonly ms: number;
   /** Number of operations in the history. Each takes about a kilobyte of memory. */
   readonly operations: number;
-  /** The simulated time reached. */
   readonly until: Micros;
 }
 
@@ -270,13 +269,15 @@ export interface OperationDifference {
   readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
 }
 
-/** Summary of one run in a comparison. */
 export interface ComparedRunState {
   readonly contradictions: number;
   readonly lost: number;
   /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
   readonly apart: boolean;
-  /** By slot, each replica's value in rupees for the displayed key. Null if absent or the replica is down. */
+  /**
+   * Each replica's value in rupees for the displayed key, by replica index. Null if the key is absent or the
+   * replica is down.
+   */
   readonly values: readonly (number | null)[];
 }
 
@@ -287,8 +288,8 @@ export interface Differences {
 }
 
 /**
- * Kinds of timeline step:
- * - event: any replica note, client request or reply, or fault
+ * Kinds of event that the timeline can step to:
+ * - event: any protocol event, client request or reply, or fault
  * - decision: a reply or a change of leader
  * - fault: a fault begins or is repaired
  * - contradiction: a linearizability violation

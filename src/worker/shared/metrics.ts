@@ -1,4 +1,3 @@
-/** The dashboard's data for a run: figures and time series, without the history. */
 import { namedPeriods } from '../../engine/index.ts';
 import type {
   Measures,
@@ -16,18 +15,19 @@ import type { Group, RunSummary } from './slice-types.ts';
 import { soldOf } from './sold.ts';
 import type { StockSales } from './sold.ts';
 
-/** A partition side with the fill pattern and colour that the map gives it. */
 export interface ShownSide extends NamedSide {
   readonly pattern: Group['pattern'];
 }
 
-/** A period of the run. More than one side means that the network was partitioned. */
+/**
+ * A period of the run during which the network's connectivity did not change. More than one side means that it was
+ * partitioned.
+ */
 export interface ShownPeriod extends NamedPeriod {
   readonly sides: readonly ShownSide[];
 }
 
 export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
-  /** The simulated time that these metrics describe. */
   readonly time: Micros;
   /** All periods since the start. The last is the current one. */
   readonly periods: readonly ShownPeriod[];
@@ -89,7 +89,10 @@ export function metricsOf(slice: RunSummary): Metrics {
   return metrics;
 }
 
-/** Computes the same metrics as `metricsOf`, directly from a simulation. `scenario` supplies the focus. */
+/**
+ * Computes the same metrics as `metricsOf`, directly from a simulation. `scenario` says which service and key to
+ * measure.
+ */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
   const periods = shownPeriods(scenario, measures.periods);

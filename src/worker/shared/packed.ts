@@ -7,20 +7,21 @@ import type { Operation, OperationRecord, Reply, Value } from '../../engine/inde
 
 /** A record's non-numeric parts: its service, operation and reply. */
 type Part = string | Operation | Reply;
-/** A record and its position in the history. */
 type Item = readonly [number, OperationRecord];
 
 export interface Packed {
   /** Number of templates sent in earlier batches. */
   readonly known: number;
-  /** New templates, which the receiver retains and which are referenced by index. Replies have their numbers zeroed. */
+  /**
+   * New templates (parts shared by many records), which the receiver retains and records refer to by index. A
+   * reply's template has its numbers zeroed.
+   */
   readonly templates: readonly Part[];
   /** Parts used by only one record, referenced as -1, -2, ... */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
 
-/** Number of array entries per record. */
 export const NUMBERS = 18;
 const ABSENT = NaN;
 /** Caps the memory spent on templates when parts do not repeat. */

@@ -1,12 +1,11 @@
 /**
- * "Repair all": computes the interventions that end every active fault. Storms end by themselves, and a moved
- * client is not a fault.
+ * "Repair all": computes the interventions that end every active fault. It leaves out storms (timed message loss),
+ * which end by themselves, and moved clients, which are not faults.
  */
 import { setPath } from '../../engine/index.ts';
 import type { Scenario, SetWhat, Simulation } from '../../engine/index.ts';
 import type { UntimedIntervention } from './messages.ts';
 
-/** Returns the crashed hosts. `replicas` lists the replicas of all services in slot order. */
 export function hostsDown(
   { services }: Scenario,
   replicas: readonly { readonly up: boolean }[],
@@ -21,7 +20,6 @@ const set = (what: SetWhat, id: string, value: number): UntimedIntervention => (
   value,
 });
 
-/** Returns the interventions that end all active faults; empty if there is nothing to repair. */
 export function repairInterventions(
   simulation: Pick<Simulation, 'scenario' | 'faults' | 'cuts' | 'replicas'>,
 ): UntimedIntervention[] {

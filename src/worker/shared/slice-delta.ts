@@ -1,6 +1,6 @@
 /**
- * Delta encoding of run summaries from worker to page. Their lists only grow (unless the playhead goes back) and
- * items are immutable, so only new or replaced items are sent, not thousands five times a second.
+ * Delta encoding of run summaries from worker to page. Their lists can hold thousands of immutable items and only
+ * grow (unless the playhead goes back), so only new or replaced items are sent.
  */
 import type {
   FoundViolation,
@@ -13,7 +13,6 @@ import { Packer, Unpacker } from './packed.ts';
 import type { Packed } from './packed.ts';
 import type { RunSummary } from './slice-types.ts';
 
-/** How a list differs from its previously sent version. */
 export interface ListDelta<T> {
   readonly length: number;
   /** Index and item for each position that changed. */

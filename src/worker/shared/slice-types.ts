@@ -1,4 +1,3 @@
-/** Data that the worker sends to the page besides frames: the run summary, the event log and the inspection. */
 import type { StoredValueKind } from './focus.ts';
 import type {
   DisplayValue,
@@ -51,30 +50,28 @@ export interface Group {
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-/** A phone's state: what its owner knows, plus facts that only the simulator knows. */
+/** An interactive client's state: what the client knows, plus facts that only the simulator knows. */
 export interface Phone {
   readonly client: string;
   readonly name: string;
-  /** The key that the phone reads and writes. */
   readonly key: Key;
-  /** The last balance reported to the phone, at simulated time `toldAt`. Null before any reply. */
+  /** The last balance reported to the client, at simulated time `toldAt`. Null before any reply. */
   readonly balance: number | null;
-  /** The last value reported, if it is more than a number. Otherwise null. */
+  /** The last value reported to the client, if it is not a plain number (e.g. a list or text). Otherwise null. */
   readonly shown: DisplayValue | null;
   readonly toldAt: Micros | null;
-  /** The time up to which that value was certainly current. Undefined if replies carry no age. */
+  /** The time up to which the last reported value was certainly current. Undefined if replies carry no age. */
   readonly asOf?: Micros;
-  /** The phone's last operation on its key. `outcome` is null while it is in progress. */
+  /** The client's last operation on its key. `outcome` is null while it is in progress. */
   readonly last: OperationRecord | null;
-  /** True if the phone is still waiting for a reply about another key. */
+  /** True if the client is still waiting for a reply about another key. */
   readonly waits?: true;
   /** How long the balance has been stale, in microseconds, or null. Known to the simulator, not the client. */
   readonly outOfDateBy: Micros | null;
-  /** The phone's status for each of the four session guarantees. */
   readonly session: SessionStatus;
 }
 
-/** Measurements for the meters and their drawers, beyond the run summary's own fields. See engine/measure. */
+/** Measurements for the metrics panels, beyond the run summary's own fields. See engine/measure. */
 export type Meters = Omit<
   Measures,
   | 'verdict'
@@ -94,7 +91,10 @@ export type Meters = Omit<
   readonly queues: readonly number[];
 };
 
-/** The run's state apart from frames. Sent at most five times a second, and only on change. */
+/**
+ * Everything that the page shows about a run, except the map's animation frames. Sent at most five times a second,
+ * and only on change.
+ */
 export interface RunSummary extends Holdings {
   readonly time: Micros;
   readonly prefixHash: number;
@@ -120,14 +120,14 @@ export interface RunSummary extends Holdings {
   readonly cuts: Readonly<Record<string, number>>;
   /** The time of the latest cut, or null if no link is cut. */
   readonly cutSince: Micros | null;
-  /** By slot, the value to show on the map if it is more than a number. Null means use the frame's numbers. */
+  /** By replica index, the value to show on the map if it is not a plain number. Null means use the frame's numbers. */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * By slot, what a read would return now, with its age in whole seconds, or null if nothing. Undefined if the map
-   * shows stored values.
+   * By replica index, what a read would return now, with its age in whole seconds, or null if nothing. Undefined
+   * if the map shows stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
-  /** Hosts that hold a replica of the focused key. */
+  /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
   /** By host, the requests that its replica must refuse for lack of a quorum. */
@@ -139,7 +139,7 @@ export interface RunSummary extends Holdings {
   readonly phones: readonly Phone[];
   /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
-  /** Where a flow is looked at, or a service that flows call. */
+  /** Present only if the service being viewed runs multi-step transactions (`Flow`), or is called by them. */
   readonly flows?: FlowsSeen;
   readonly leader: string | null;
   readonly meters: Meters;
@@ -159,7 +159,6 @@ export interface Feed {
   readonly lines: readonly LogEvent[];
 }
 
-/** One replica's state for the inspector. */
 export interface InspectedReplica {
   readonly host: string;
   readonly up: boolean;
@@ -177,11 +176,14 @@ export interface ServiceInspection {
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
 }
 
-/** The sign of a host that keeps a flow, or another service than the one that is looked at. */
+/**
+ * The value label on the map for a host that coordinates multi-step transactions, or that runs a service other
+ * than the one being viewed.
+ */
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
-  /** `unfinished`: the value counts the operations of a flow that have not ended. */
+  /** The kind of value shown. `unfinished` means a count of the multi-step transactions in progress. */
   readonly kept: StoredValueKind | 'unfinished';
   /** Null while the host is down. */
   readonly value: number | null;
@@ -190,9 +192,12 @@ export interface ServiceSign {
 export interface Holdings {
   /** By host. */
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
-  /** By host, what the confirmed writes that were sent there add to the key. Only where writes add up. */
+  /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** By host, how far its value falls short of the confirmed writes, where the last second's do not explain that. */
+  /**
+   * By host, the amount by which its value lags the acknowledged writes. Omitted if it lacks only writes from the
+   * last second.
+   */
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

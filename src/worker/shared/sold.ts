@@ -8,7 +8,7 @@ export interface StockSales {
   readonly had: number;
 }
 
-/** Totals the sales of the focused key, or returns null if it is not a CRDT stock. */
+/** Totals the sales of the key being viewed, or returns null if it is not a CRDT that counts a limited stock. */
 export function soldOf(
   scenario: Scenario,
   history: () => readonly OperationRecord[],

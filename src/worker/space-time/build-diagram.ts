@@ -1,7 +1,3 @@
-/**
- * Builds a space-time diagram from a run's log: its time intervals, its marks, and their causal relation to the
- * selection.
- */
 import { lineOfNote } from '../../engine/index.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
 import { reached } from '../../history-io/run-log.ts';
@@ -24,7 +20,10 @@ import { diagramMessageDetails, toDiagramMessage } from './message-details.ts';
 import { REACH, stretchesOf } from './time.ts';
 import type { Busy } from './time.ts';
 
-/** `simulation` must be at or past the filter's `until`, and `log` must be its log. */
+/**
+ * Builds the space-time diagram. `simulation` must be at or past `filter.until`, and `log` must be that
+ * simulation's log.
+ */
 export function buildDiagram(log: RunLog, simulation: Simulation, filter: DiagramFilter): Diagram {
   const { until, span, chosen } = filter;
   const known = narrowed(logViewAt(log, simulation, until), simulation, filter.shown);
@@ -60,7 +59,6 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
   };
 }
 
-/** Returns the filtered operations of the clients that have a row, in order. */
 function operationsOf({ askedBy }: Known, filter: DiagramFilter): OperationRecord[] {
   const { people, operation, line } = filter;
   return askedBy(people).filter(
@@ -69,7 +67,6 @@ function operationsOf({ askedBy }: Known, filter: DiagramFilter): OperationRecor
   );
 }
 
-/** Returns the intervals during which something visible happens. */
 function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until: Micros): Busy[] {
   const ways = drawn.map(({ flight: { sentAt, dueAt }, endedAt }): Busy => {
     // Time spent queued at a paused replica does not count as busy.
@@ -90,12 +87,12 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
-  /** Returns the relation to the selection of the event with index `place` on row `line`. */
+  /** Says how the event with index `place` on row `line` relates causally to the selected item. */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
 }
 
-/** Returns the selection's causal past and future, or null if the selected mark is not in the log. */
+/** Returns the causal past and future of the selected diagram item, or null if that item is not in the log. */
 function conesOf(known: Known, chosen: DiagramSelection): Cones | null {
   const ends = endsOf(known, chosen);
   if (!ends) return null;

@@ -1,4 +1,3 @@
-/** Channel to the worker that builds the space-time diagram. Closed when the diagram is no longer shown. */
 import { closeWorker } from '../base/lifeline.ts';
 import type { FromDiagramWorker, ToDiagramWorker } from './messages.ts';
 import { Worker } from '../base/trusted.ts';
@@ -14,7 +13,6 @@ export type OpenDiagramWorker = (
   died: (detail: string) => void,
 ) => DiagramChannel;
 
-/** The worker's URL is relative to this file, so the app works under any base path. */
 export const openDiagramWorker: OpenDiagramWorker = (onMessage, died) => {
   const worker = new Worker(new URL('./diagram.worker.ts', import.meta.url), { type: 'module' });
   worker.addEventListener('message', (event: MessageEvent<FromDiagramWorker>) =>

@@ -22,7 +22,6 @@ export interface CausalHop {
 /** For each process, its last event in the causal past, or its first in the causal future. */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 
-/** Returns the causal past of event `spot` on process `line`. */
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
   const cone = new Map([[line, spot]]);
   const arrived = hops
@@ -37,7 +36,6 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   return cone;
 }
 
-/** Returns the causal future of event `spot` on process `line`. */
 export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
   const cone = new Map([[line, spot]]);
   for (const hop of hops.toSorted((a, b) => a.sent.place - b.sent.place)) {

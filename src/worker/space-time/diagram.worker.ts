@@ -1,4 +1,3 @@
-/** Entry point of the diagram worker: connects it to the clock and to the page. */
 import { createSimulation } from '../../engine/index.ts';
 import { holdLifeline } from '../base/lifeline.ts';
 import type { ToDiagramWorker } from './messages.ts';

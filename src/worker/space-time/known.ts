@@ -32,7 +32,7 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
   }
   // Sort by send time, because retransmitted messages are out of order in the log.
   passages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
-  // Built lazily, since lookups happen only for the selected mark.
+  // The index by id is built lazily, since it is needed only when a diagram item is selected.
   let byId: Map<number, Passage> | null = null;
   return {
     until,
@@ -54,7 +54,6 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
   };
 }
 
-/** Restricts the view to the focused service and key. */
 export function narrowed(
   known: Known,
   { scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
@@ -80,7 +79,7 @@ export function narrowed(
 }
 
 function onItsWay(passage: Passage, until: Micros): Passage {
-  // Copy field by field: a flight has getters, which spreading would miss.
+  // Copy field by field: a `Flight` has getters, which spreading would miss.
   const { flight: now } = passage;
   const known: Flight = {
     id: now.id,

@@ -1,4 +1,3 @@
-/** Builds the details of a selected message: its payload, its causes and its effects. */
 import { beginningOf } from '../../engine/index.ts';
 import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
 import type { Passage } from '../../history-io/run-log.ts';
@@ -6,11 +5,10 @@ import { diagramClassOf } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './messages.ts';
 
-/** Maximum number of causes, and of effects, that are listed. */
 const MAX_LISTED = 40;
 
 type NamedTimer = Exclude<RaftTimer | DynamoTimer, `${'operation' | 'paxos'}/${string}`>;
-/** The replicas' permanent timers. All others belong to a single operation. */
+/** The timers that a replica always has. Any other timer belongs to a single operation. */
 const TIMERS: Readonly<Record<NamedTimer, true>> = {
   election: true,
   heartbeat: true,

@@ -23,34 +23,31 @@ import type { DiagramStretch } from './time.ts';
 
 export type { DiagramStretch, TraceNames };
 
-/** The mark selected in the diagram. */
 export type DiagramSelection =
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'operation'; readonly id: OperationId }
   | { readonly kind: 'note'; readonly of: NoteName };
 
-/** Identifies a replica's notes by time and slot. */
 export interface NoteName {
   readonly time: Micros;
   readonly slot: number;
 }
 
-/** The time window, filters and selection of a space-time diagram. */
 export interface DiagramFilter {
   /** The latest time in the diagram. */
   readonly until: Micros;
-  /** How much uncollapsed time fits in the diagram. */
+  /** How much simulated time fits in the diagram's width, where idle periods count at their collapsed size. */
   readonly span: Micros;
-  /** The focused service and key. Undefined if the run has only one possible focus. */
+  /** The service and key being viewed. Undefined if the run offers no choice of them. */
   readonly shown?: NonNullable<Scenario['shown']>;
   /** Clients that have their own row. */
   readonly people: readonly number[];
   readonly kinds: readonly MessageClass[];
-  /** Shows only messages to or from this endpoint: a slot, or -(c + 1) for client c. Null shows all. */
+  /** Shows only messages to or from this endpoint: a replica's index, or -(c + 1) for client c. Null shows all. */
   readonly line: number | null;
   /** Shows only this operation's messages; 0 shows all. */
   readonly operation: OperationId;
-  /** Hides repeating events and collapses their time. */
+  /** If true, repeated events are hidden and the time that they took is collapsed. */
   readonly folded: boolean;
   readonly chosen: DiagramSelection | null;
 }
@@ -73,7 +70,7 @@ export type ToDiagramWorker =
       readonly names: TraceNames;
     };
 
-/** A mark's relation to the selection: part of it, in its causal past, or in its causal future. */
+/** A diagram item's relation to the selected one: part of it, in its causal past, or in its causal future. */
 export type Lit = 'own' | 'past' | 'future' | null;
 
 export interface DiagramMessage extends Pick<
@@ -86,9 +83,8 @@ export interface DiagramMessage extends Pick<
   readonly lit: Lit;
 }
 
-/** The notes that one replica logged at one instant. */
+/** The protocol events that one replica logged at one instant. */
 export interface DiagramNote extends NoteName {
-  /** The notes as event log lines. */
   readonly lines: readonly LogEvent[];
   readonly lit: Lit;
 }
@@ -102,7 +98,6 @@ export interface CausalRange {
 
 export type Payload = RaftMessage | DynamoMessage | Request | ReplyMessage;
 
-/** Full details of the selected message. */
 export interface DiagramMessageDetails {
   readonly kind: 'message';
   readonly message: DiagramMessage;
@@ -140,7 +135,6 @@ export interface Diagram {
   readonly stretches: readonly DiagramStretch[];
   readonly messages: readonly DiagramMessage[];
   readonly notes: readonly DiagramNote[];
-  /** The operations of the clients that have a row. */
   readonly operations: readonly OperationRecord[];
   readonly reaches: readonly CausalRange[];
   readonly details: MarkDetails | null;

@@ -1,4 +1,3 @@
-/** Selects the replicas' protocol notes that the space-time diagram shows. */
 import { lineOfNote, operationsIn } from '../../engine/index.ts';
 import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../../engine/index.ts';
 import type { LoggedNote } from '../../history-io/run-log.ts';
@@ -6,7 +5,7 @@ import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';
 
-/** The message class whose filter toggle also shows or hides each kind of note. */
+/** Maps each kind of protocol event to the message class whose filter toggle also shows or hides it. */
 const KINDS: Readonly<Record<(RaftNote | DynamoNote)['kind'], MessageClass>> = {
   'became-pre-candidate': 'vote',
   'became-candidate': 'vote',
@@ -53,7 +52,6 @@ const KINDS: Readonly<Record<(RaftNote | DynamoNote)['kind'], MessageClass>> = {
   'alive-again': 'repair',
 };
 
-/** Maximum number of notes in one diagram. */
 const MOST_NOTES = 300;
 
 export interface SelectedNote {
@@ -70,14 +68,16 @@ export interface NoteGroup extends NoteName {
 export const matchesNoteName = (name: NoteName, { time, slot }: LoggedNote): boolean =>
   name.time === time && name.slot === slot;
 
-/** True if the filter includes this note's class and replica. */
 function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boolean {
-  // The cast is safe, because the kernel logs only protocol notes.
+  // The cast is safe, because the kernel logs only Raft and Dynamo events here.
   const kind = KINDS[note.kind as keyof typeof KINDS];
   return kinds.includes(kind) && (line === null || line === slot);
 }
 
-/** Returns the notes that match the filter. When folding, drops repeats unless they concern a displayed client. */
+/**
+ * Returns the protocol events that match the filter. If `filter.folded`, drops repeated events unless they concern
+ * a displayed client.
+ */
 export function chooseNotes(
   { notes, operation }: Known,
   filter: DiagramFilter,
@@ -98,7 +98,7 @@ export function chooseNotes(
   return selected;
 }
 
-/** Groups the notes since `from` by replica and time, keeping the newest MOST_NOTES groups. */
+/** Groups the protocol events since `from` by replica and time, keeping the newest MOST_NOTES groups. */
 export function momentsOf(selected: readonly SelectedNote[], from: Micros): readonly NoteGroup[] {
   const found = new Map<string, NoteGroup>();
   for (const { logged, line } of selected) {
@@ -112,7 +112,6 @@ export function momentsOf(selected: readonly SelectedNote[], from: Micros): read
   return [...found.values()].slice(-MOST_NOTES);
 }
 
-/** Appends a line, or increments the count of an identical one. */
 function withLine(lines: readonly LogEvent[], line: LogEvent): readonly LogEvent[] {
   const text = (one: LogEvent): string => JSON.stringify(one.happening);
   const same = lines.findIndex((one) => text(one) === text(line));

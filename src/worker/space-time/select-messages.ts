@@ -8,7 +8,6 @@ import type { Passage } from '../../history-io/run-log.ts';
 import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 
-/** Maximum number of messages in one diagram. */
 export const MOST_DRAWN = 900;
 /** A similar event within this time counts as a repeat, as in the event log. */
 export const AGAIN_WITHIN: Micros = 3_000_000;
@@ -26,7 +25,6 @@ export interface MessageSelection {
   readonly answers: readonly Answer[];
 }
 
-/** Applies the filter to all known messages. */
 export function selectMessages({ passages }: Known, filter: DiagramFilter): MessageSelection {
   const chosen = filter.chosen?.kind === 'message' ? filter.chosen.id : -1;
   const repeats = new Repeats();
@@ -44,7 +42,7 @@ export function selectMessages({ passages }: Known, filter: DiagramFilter): Mess
   return { drawn, answers };
 }
 
-/** Restricts a selection to the time since `from` and to the cap, and counts the omitted messages. */
+/** Restricts the messages to draw to those since `from`, at most MOST_DRAWN, and counts those omitted. */
 export function selectionSince(
   { passages }: Known,
   { drawn, answers }: MessageSelection,

@@ -15,7 +15,6 @@ export interface DiagramWorkerPorts extends DiagramBuilderPorts {
 /** Wall time of one simulation slice. Newer requests are received between slices. */
 const SLICE_MS = 50;
 
-/** Replays the run and returns its trace in the requested export format. */
 function traceText(
   { createSimulation }: DiagramBuilderPorts,
   run: Run,
@@ -37,7 +36,6 @@ function traceText(
   return shivizLog(trace.log, simulation);
 }
 
-/** Returns the handler for messages from the page. */
 export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagramWorker) => void {
   let builder: DiagramBuilder | null = null;
   let run: Run | null = null;

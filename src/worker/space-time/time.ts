@@ -7,7 +7,6 @@ import type { Micros } from '../../engine/index.ts';
 /** The diagram never reaches further back than this, however idle the run was. */
 export const REACH: Micros = 60_000_000;
 
-/** A time interval and the width that it takes in the diagram. */
 export interface DiagramStretch {
   readonly from: Micros;
   readonly to: Micros;
@@ -15,15 +14,14 @@ export interface DiagramStretch {
   readonly width: Micros;
 }
 
-/** An interval during which something happens. */
 export type Busy = readonly [from: Micros, to: Micros];
 
 /** Maximum width of an idle period, as a fraction of the diagram. */
 const QUIET = 1 / 12;
 
 /**
- * Returns the latest intervals before `until` that fill `span`, in time order. They may not fill it, because
- * nothing before `since` is known and idle time is shown only after an event.
+ * Returns the latest intervals before `until`, in time order, whose drawn widths add up to `span`. They may fall
+ * short, because nothing before `since` is known and idle time is shown only after an event.
  */
 export function stretchesOf(
   busy: readonly Busy[],

@@ -1,4 +1,3 @@
-/** A minimal driver for a page open in Chromium, Firefox or WebKit. */
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
@@ -11,7 +10,6 @@ export interface BrowserDriver {
   readonly hashOf: (run: Run) => Promise<string>;
   /** Returns the element's current text, or '' if no element matches. */
   readonly textOf: (selector: string) => Promise<string>;
-  /** Clicks the first button whose text starts with `text`, if any. */
   readonly press: (text: string) => Promise<unknown>;
   readonly close: () => Promise<void>;
 }
@@ -117,7 +115,6 @@ async function openWebKit(address: string): Promise<BrowserDriver> {
   }
 }
 
-/** Retries `request` until the WebDriver server accepts connections, for up to about 10 s. */
 async function retryUntilListening<T>(request: () => Promise<T>): Promise<T> {
   for (let tries = 0; ; tries++) {
     try {

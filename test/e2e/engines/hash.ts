@@ -1,4 +1,3 @@
-/** Simulates a run to its end and returns its event count and trace hash. */
 import { createSimulation } from '../../../src/engine/index.ts';
 import type { Run } from '../../../src/engine/index.ts';
 

@@ -1,4 +1,3 @@
-/** Worker of the cross-browser test page: receives a run and replies with its hash. */
 import type { Run } from '../../../src/engine/index.ts';
 import { hashOf } from './hash.ts';
 

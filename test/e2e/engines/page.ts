@@ -1,4 +1,3 @@
-/** Cross-browser test page: exposes `window.hashOf`, which hashes a run in a worker. */
 import type { Run } from '../../../src/engine/index.ts';
 
 const worker = new Worker(new URL('./hash.worker.ts', import.meta.url), { type: 'module' });

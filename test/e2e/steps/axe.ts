@@ -1,4 +1,3 @@
-/** Runs axe on the current page in the light and dark themes. */
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +16,10 @@ interface AxeFinding {
   readonly nodes: readonly { readonly target: readonly unknown[]; readonly html: string }[];
 }
 
-/** Waits for finite animations: a flipping value label holds two texts, and axe would read both. */
+/**
+ * Waits for finite animations to end: a value label holds both the old and new text while it animates, and axe
+ * would read both.
+ */
 async function settled(): Promise<void> {
   const moving = document
     .getAnimations()
@@ -25,7 +27,6 @@ async function settled(): Promise<void> {
   await Promise.allSettled(moving.map(({ finished }) => finished));
 }
 
-/** Returns one line per axe violation on the current page, in both themes. */
 export async function axeViolations(page: Page): Promise<string[]> {
   const found: string[] = [];
   for (const [colorScheme, runOnly] of AXE_PASSES) {

@@ -1,4 +1,3 @@
-/** Locators for the dashboard and the N, R and W controls, by their localised accessible names. */
 import type { Locator } from '@playwright/test';
 import { en } from '../../../src/i18n/dashboard/en.ts';
 import { hiLatn } from '../../../src/i18n/dashboard/hi-latn.ts';
@@ -9,7 +8,6 @@ export const DASHBOARDS = { en, 'hi-Latn': hiLatn, hi } as const;
 
 export const ROWS = ['availability', 'consistency', 'latency'] as const;
 
-/** `language` defaults to English. */
 type On = Pick<Visit, 'page'> & Partial<Pick<Visit, 'language'>>;
 
 export const dashboard = ({ page, language = 'en' }: On): Locator =>
@@ -21,14 +19,12 @@ export const row = (on: On, name: (typeof ROWS)[number]): Locator =>
     exact: true,
   });
 
-/** Locates the availability figure of one side of a partition, or of all clients. */
 export const availability = (on: On, side: string): Locator =>
   row(on, 'availability').getByRole('button').filter({ hasText: side });
 
 /** Locates the current mode's verdict: "Linearizable", or the number of violations. */
 export const consistency = (on: On): Locator => row(on, 'consistency').getByRole('button').first();
 
-/** Locates the sentence that explains the verdict. */
 export const finding = (on: On): Locator => dashboard(on).locator('.live-finding p');
 
 export const quorum = ({ page }: On, letter: 'N' | 'R' | 'W'): Locator =>

@@ -1,4 +1,3 @@
-/** Helpers that drive the scenario editor by its accessible names. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -16,7 +15,6 @@ export const EDITOR_WORDS: Readonly<Record<Language, EditorMessages>> = {
   hi,
 };
 
-/** Taps on a touch screen, otherwise clicks. */
 export async function press(on: Page, target: Locator): Promise<void> {
   const touch = await on.evaluate(() => matchMedia('(pointer: coarse)').matches);
   await (touch ? target.tap() : target.click());
@@ -37,7 +35,6 @@ export async function begin(on: Page, editor: Locator, what: string): Promise<vo
   await press(on, editor.getByRole('button', { name: en.begin.open, exact: true }));
 }
 
-/** Expands an editor section if it is collapsed, and returns it. */
 export async function unfold(
   on: Page,
   editor: Locator,
@@ -52,7 +49,6 @@ export async function unfold(
   return part;
 }
 
-/** Presses a save button and returns the downloaded file. */
 export async function saved(on: Page, button: Locator): Promise<{ path: string; text: string }> {
   const [download] = await Promise.all([on.waitForEvent('download'), press(on, button)]);
   const path = await download.path();

@@ -1,4 +1,3 @@
-/** Helpers that fast-forward through the opening without checking its steps. */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
@@ -6,8 +5,8 @@ import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
 export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
 
 /**
- * Presses Enter until the opening reaches the step `beat`. The check and the press happen in one browser task, so
- * a press meant for one step never lands in the next.
+ * Presses Enter until the guided intro reaches the step `beat`. The check and the press happen in one browser
+ * task, so a press meant for one step never lands in the next.
  */
 export async function fastForwardTo(page: Page, beat: string): Promise<void> {
   await expect(async () => {

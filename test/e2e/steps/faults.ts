@@ -1,4 +1,3 @@
-/** Every fault that a user can inject, with the steps to do so by mouse, touch and keyboard. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -26,7 +25,6 @@ export interface FaultCase {
   readonly nothing: string;
 }
 
-/** Drives a page with one input method. */
 export class UserDriver {
   readonly page: Page;
   readonly way: InputMethod;
@@ -139,7 +137,6 @@ async function centre(part: Locator): Promise<{ x: number; y: number }> {
 
 const ISLE = ['coast-road', 'mahim-causeway'];
 
-/** Isolates Worli by drawing a loop around it or, by keyboard, by cutting its two links. */
 async function isolate(user: UserDriver): Promise<void> {
   await user.close();
   if (user.way !== 'keyboard') {
@@ -156,7 +153,10 @@ async function isolate(user: UserDriver): Promise<void> {
   }
 }
 
-/** Places a storm on the map. `lasts` matches the label of a duration option in the panel. */
+/**
+ * Drags a storm, which makes links lossy, onto the map. `lasts` matches the label of a duration option in the
+ * panel.
+ */
 const storm =
   (lasts: RegExp) =>
   async (user: UserDriver): Promise<void> => {
@@ -180,7 +180,6 @@ const storm =
     await expect(disc).toHaveCount(0);
   };
 
-/** Moves Asha to Vashi by dragging her pin or, by keyboard, from its menu. */
 async function moveClient(user: UserDriver): Promise<void> {
   await user.close();
   const pin = user.person('asha');
@@ -197,7 +196,10 @@ async function moveClient(user: UserDriver): Promise<void> {
   );
 }
 
-/** Repeats the move to Vashi. By keyboard it uses the panel, because the pin's menu does not offer the current site. */
+/**
+ * Moves the client to Vashi again. By keyboard this uses the panel, because the menu on the client's pin does not
+ * offer its current site.
+ */
 async function repeatMove(user: UserDriver): Promise<void> {
   if (user.way !== 'keyboard') return moveClient(user);
   await user.part('phone');

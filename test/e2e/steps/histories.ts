@@ -1,4 +1,3 @@
-/** Helpers that drive the history checker and consistency models panels. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS } from '../../../src/engine/index.ts';
@@ -21,7 +20,6 @@ export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = 
   hi: { says: judgeHi },
 };
 
-/** Opens "Check a history" from the More menu. */
 export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
   await openMenu({ page }, language);
   const { says } = CHECKER_CATALOGUES[language];
@@ -31,7 +29,6 @@ export async function openHistories(page: Page, language: Language = 'en'): Prom
   return panel;
 }
 
-/** Uploads a file to the panel and waits until all its histories are checked. */
 export async function check(panel: Locator, name: string, text: string): Promise<void> {
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await panel.locator('input[type=file]').setInputFiles(file);
@@ -43,7 +40,6 @@ export async function waitForVerdicts(panel: Locator): Promise<void> {
   await expect(panel.locator('progress')).toHaveCount(0);
 }
 
-/** Returns the consistency models that the open panel marks as violated. */
 export async function violatedModelsIn(panel: Locator): Promise<readonly ConsistencyModel[]> {
   await expect(panel.locator('.ladder li[data-promise]')).toHaveCount(CONSISTENCY_MODELS.length);
   const found = await panel

@@ -1,4 +1,3 @@
-/** The app's own message catalogues, so that tests need not hard-code expected text. */
 import type { Page } from '@playwright/test';
 import { en } from '../../../src/i18n/en.ts';
 import type { Messages } from '../../../src/i18n/en.ts';

@@ -1,4 +1,3 @@
-/** Finds layout defects on the current page, scrolling each vertical scroll container to its end. */
 import type { Page } from '@playwright/test';
 
 /**
@@ -68,7 +67,6 @@ function findDefects(): string[] {
     return undefined;
   };
 
-  /** Returns the element's box inside its borders. */
   const insideOf = (one: Element): Box => {
     const { left, top, right, bottom } = one.getBoundingClientRect();
     if (!(one instanceof HTMLElement)) return { left, top, right, bottom };
@@ -83,7 +81,8 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // The shared-link banner overlays the bar; on a scrollable page, content can be scrolled clear of both.
+    // The shared-link banner and the bottom bar under it may cover content if the page can be scrolled to reveal
+    // it.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -393,5 +392,4 @@ function findDefects(): string[] {
   return [...found];
 }
 
-/** Returns one line per layout defect on the current page. */
 export const layoutDefects = (page: Page): Promise<string[]> => page.evaluate(findDefects);

@@ -4,7 +4,7 @@
  */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import type { Panel } from '../../../src/store/state/panels.ts';
+import type { PanelId } from '../../../src/store/state/panels.ts';
 
 function call([action, argument]: readonly [string, unknown]): boolean {
   interface Fiber {
@@ -26,14 +26,17 @@ function call([action, argument]: readonly [string, unknown]): boolean {
   return false;
 }
 
-export async function openPanel(page: Page, panel: Panel | null): Promise<void> {
+export async function openPanel(page: Page, panel: PanelId | null): Promise<void> {
   expect(await page.evaluate(call, ['openPanel', panel] as const)).toBe(true);
   const dialog = page.getByRole('dialog');
   if (panel === null) await expect(dialog).toHaveCount(0);
   else await expect(dialog).toBeVisible();
 }
 
-/** Dismisses the shared-link banner, which replaces some of the bar's controls, even if not yet rendered. */
+/**
+ * Dismisses the shared-link banner, which hides some of the bottom bar's controls. Works even before the banner
+ * has rendered.
+ */
 export async function closeBanner(page: Page): Promise<void> {
   expect(await page.evaluate(call, ['playSent', false] as const)).toBe(true);
 }

@@ -1,6 +1,6 @@
 /**
- * Plays the opening step by step, asserting each step's text and the state on the map. The caller supplies the
- * user's actions.
+ * Plays the guided intro step by step, asserting each step's text and the state on the map. The caller supplies
+ * the user's actions.
  */
 import { expect, test } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -14,11 +14,10 @@ export interface OpeningActions {
   readonly pay: () => Promise<void>;
   readonly rule: () => Promise<void>;
   readonly repair: () => Promise<void>;
-  /** Requests the end card after the last caption. */
   readonly end: () => Promise<void>;
   /**
-   * With reduced motion, presses Next unless the caption already contains `unless`. Null if the opening advances
-   * by itself.
+   * With reduced motion, presses Next unless the caption already contains `unless`. Null if the guided intro
+   * advances by itself.
    */
   readonly next: ((unless: string | null) => Promise<void>) | null;
   /** Called with a step's name after its assertions have passed. */
@@ -195,7 +194,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     );
     await actions.saw?.('refused-paid');
     await expectBalance(context, 'ravi', 200);
-    // The south is partitioned, so Asha cannot have seen Ravi's payment.
+    // The south is cut off, so Asha, who is there, cannot have seen Ravi's payment.
     await expectBalance(context, 'asha', 500);
     await expect(on.phone(visit, 'asha')).not.toContainText(rupees(200));
     await signsShow(context, NORTH, (host) => ({ rupees: 200, leads: host === LEADER }));
@@ -261,16 +260,16 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
     await expect(on.chip(visit, 'south')).toHaveCount(0);
-    // Asha's phone still shows the balance from her last reply.
+    // Asha's card still shows the balance from her last reply.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
     await actions.saw?.('settled');
-    // The end card must not cover the caption, so it opens only on request.
+    // The closing screen would cover the caption, so it opens only when the user presses Next.
     await expect(on.button(visit, words.buttons.next)).toBeVisible();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await actions.end();
   });
-  await test.step('end: the end card offers every follow-up button', async () => {
+  await test.step('end: the closing screen offers every follow-up button', async () => {
     await reach(context, (timeout) =>
       expect(page.getByRole('dialog')).toContainText(words.opening.end, { timeout }),
     );
@@ -283,7 +282,6 @@ async function settledBeats(context: OpeningContext): Promise<void> {
   });
 }
 
-/** Plays the whole opening on a freshly loaded page. */
 export async function playOpening(visit: Visit, actions: OpeningActions): Promise<void> {
   const context = { visit, hands: actions };
   await joinedBeats(context);

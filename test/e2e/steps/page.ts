@@ -1,4 +1,3 @@
-/** Locators for the page's parts, by their accessible names in the current language. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -34,7 +33,6 @@ export interface Visit {
   readonly language: Language;
 }
 
-/** Opens the page and selects `language`. */
 export async function visit(page: Page, language: Language = 'en', address = '/'): Promise<Visit> {
   // Do not wait for the script, so that tests can see the static first frame.
   await page.goto(address, { waitUntil: 'commit' });
@@ -54,11 +52,9 @@ type On = Pick<Visit, 'page'>;
 export const button = ({ page }: On, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
-/** Locates a language option on the static first frame, before the script loads. */
 export const earlyLanguage = ({ page }: On, name: string): Locator =>
   page.getByRole('radio', { name, exact: true });
 
-/** Locates Skip on the static first frame, before the script loads. */
 export const earlySkip = ({ page, words }: Pick<Visit, 'page' | 'words'>): Locator =>
   page.getByRole('checkbox', { name: words.buttons.skip, exact: true });
 
@@ -101,7 +97,7 @@ export const phone = ({ page, words }: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** Locates the balance on a phone, a button that opens the operation it came from. */
+/** Locates a client's balance, a button that opens the operation it came from. */
 export const balance = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
     name: on.words.phone.behindBalance({ name: personName(on.words, person), balance: amount }),
@@ -122,7 +118,7 @@ export const checkButton = (on: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** Locates the opening's verdict. In free play the dashboard replaces it. */
+/** Locates the guided intro's consistency verdict. In free play the dashboard replaces it. */
 export const verdict = ({ page, words }: Visit): Locator =>
   page.getByRole('region', { name: words.verdict.label, exact: true });
 
@@ -132,11 +128,9 @@ export const modeRadio = ({ page, words }: Visit, mode: Mode): Locator =>
     .getByRole('group', { name: words.rule.ask })
     .getByRole('radio', { name: new RegExp(`^${words.rules[mode].term}`) });
 
-/** Locates the clickable label of a mode's radio button. */
 export const modeRadioLabel = ({ page, words }: Visit, mode: Mode): Locator =>
   page.locator('label', { hasText: words.rules[mode].name });
 
-/** Locates the map label of one side of a partition. */
 export const chip = ({ page }: On, group: string): Locator =>
   page.locator(`.map-chip[data-group="${group}"]`);
 
@@ -148,7 +142,6 @@ export async function openMenu(on: On, language: Language = 'en'): Promise<void>
   await button(on, CATALOGUES[language].bar.more).click();
 }
 
-/** Locates a navigation link in the header or in the switch on the map. */
 export const destination = ({ page }: On, name: string): Locator =>
   page.getByRole('navigation').getByRole('link', { name, exact: true });
 
@@ -158,26 +151,23 @@ export async function chooseLanguage({ page }: On, language: Language): Promise<
   await menu.locator(`button[lang=${language}]`).click();
 }
 
-/** Locates a row of the open menu whose name starts with `title`. */
 export const rowOf = (on: On, title: string): Locator =>
   panel(on).getByRole('button', { name: new RegExp(`^${title}`) });
 
-/** Locates the rows of the operations table in the open panel. */
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
 /** Makes free play in this tab start without traffic, as if the user had chosen Off. */
 export const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 
-/** Locates one option of the bar's traffic control. */
 export const traffic = ({ page, words }: Visit, level: TrafficLevel): Locator =>
   page
     .getByRole('radiogroup', { name: words.traffic.label })
     .getByRole('radio', { name: words.traffic[level], exact: true });
 
 /**
- * Skips the opening and waits until free play accepts input. There is no traffic unless `traffic` is set, which
- * keeps the default light traffic.
+ * Skips the guided intro and waits until free play accepts input. Background traffic is turned off unless
+ * `traffic` is set, which keeps the default light traffic.
  */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);

@@ -1,4 +1,3 @@
-/** A minimal static file server, like a generic web host. */
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 
-/** Lists all visible text, including on maps, whose font is smaller than `least` px. */
 export const smallText = (page: Page, least = 24): Promise<string[]> =>
   page.evaluate(
     (size) =>

@@ -1,4 +1,3 @@
-/** Helpers that draw strokes on the map, using cable geometry read from the rendered page. */
 import { expect } from '@playwright/test';
 import type { CDPSession, Page } from '@playwright/test';
 import type { CableCurve } from '../../../src/render/cable-curve.ts';
@@ -6,7 +5,7 @@ import { distance, lerpPoint } from '../../../src/render/geometry.ts';
 import type { Point } from '../../../src/render/geometry.ts';
 import { straightStroke } from '../../../src/render/straight-stroke.ts';
 
-/** How far a stroke extends beyond the first and last cable, in px. */
+/** How far a cutting drag extends beyond the first and last cable that it crosses, in px. */
 const OVERSHOOT = 26;
 const MOVES = 14;
 
@@ -15,7 +14,7 @@ interface Rendered {
   readonly nodes: Readonly<Record<string, Point>>;
 }
 
-/** Selector of the single map. Side by side, callers pass a selector for one system's map. */
+/** Selector of the map when there is only one. In a comparison, callers pass a selector for one run's map. */
 const MAP = '.map-stage';
 
 /** Reads the map's cables and nodes from the page, in viewport pixels. */
@@ -54,7 +53,6 @@ export async function rendered(page: Page, map = MAP): Promise<Rendered> {
   return { cables, nodes: Object.fromEntries(drawn.nodes.map(({ host, at }) => [host, at])) };
 }
 
-/** Returns the points of a straight stroke that crosses exactly these cables. */
 export async function lineAcross(
   page: Page,
   fibres: readonly string[],
@@ -66,7 +64,6 @@ export async function lineAcross(
   return along([stroke.from, stroke.to]);
 }
 
-/** Returns the points of a circle of `radius` px around a host. */
 export async function loopAround(page: Page, host: string, radius: number): Promise<Point[]> {
   const centre = (await rendered(page)).nodes[host];
   if (!centre) throw new Error(`no sign of ${host}`);
@@ -80,7 +77,6 @@ function along(corners: readonly [Point, Point]): Point[] {
   return Array.from({ length: MOVES + 1 }, (_, i) => lerpPoint(corners[0], corners[1], i / MOVES));
 }
 
-/** A pointer that can draw a stroke: mouse or finger. */
 export interface Pen {
   readonly down: (at: Point) => Promise<void>;
   readonly move: (at: Point) => Promise<void>;
@@ -101,7 +97,6 @@ export function mouse(page: Page): Pen {
 export interface Finger extends Pen {
   /** Puts down a second finger while the first is still down. */
   readonly second: (at: Point) => Promise<void>;
-  /** Moves all fingers at once, to one point each. */
   readonly all: (at: Point[]) => Promise<void>;
 }
 
@@ -130,7 +125,7 @@ export async function finger(page: Page): Promise<Finger> {
   };
 }
 
-/** Draws a stroke through the points of `line`. Calls `before` just before releasing the pointer. */
+/** Drags the pointer through the points of `line`. Calls `before` just before releasing it. */
 export async function draw(
   pen: Pen,
   line: readonly Point[],
@@ -144,7 +139,6 @@ export async function draw(
   await pen.up();
 }
 
-/** Asserts that every point lies inside the map. */
 export async function expectInsideMap(page: Page, line: readonly Point[]): Promise<void> {
   const box = await page.locator('.map-stage').boundingBox();
   if (!box) throw new Error('no map');

@@ -7,7 +7,6 @@ export { expect, test as unguarded } from '@playwright/test';
 /** Matches CSP errors logged by the browser, and those logged by the listener below. */
 const BROKEN = /content security policy|securitypolicyviolation|trusted ?(type|script|html)/i;
 
-/** Appends to `broken` every CSP violation in any window of `context`. */
 export async function watchPolicy(context: BrowserContext, broken: string[]): Promise<void> {
   context.on('console', (message) => {
     if (BROKEN.test(message.text())) broken.push(message.text());

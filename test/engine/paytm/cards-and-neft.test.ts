@@ -1,4 +1,3 @@
-/** Tests card terminals that approve offline and NEFT orders settled in batches, each also against buggy variants. */
 import { describe, expect, test } from 'vitest';
 import { clearing } from '../../../src/engine/datatypes/clearing/record.ts';
 import { orders, terminal } from '../../../src/engine/datatypes/flow/record.ts';
@@ -112,7 +111,7 @@ describe('NEFT orders', () => {
     ],
   };
 
-  test('are accepted at once, survive a partition and a crash, and are settled in batches while funds last', () => {
+  test('are accepted during faults and later settled in batches while funds last', () => {
     expect(paid()).toEqual(RIGHT);
   });
 

@@ -1,4 +1,3 @@
-/** Small random runs of the wallet, cards and NEFT, in which clients pay while links, hosts and messages fail. */
 import * as fc from 'fast-check';
 import { KINDS } from '../../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
@@ -25,7 +24,6 @@ export type UntimedAction = Timeless<Intervention>;
 export type Kinds = Readonly<Record<string, Kind>>;
 
 const city = fc.constantFrom(...CITIES);
-/** A random fault, paired with the intervention that repairs it. */
 const trouble: fc.Arbitrary<readonly [UntimedAction, UntimedAction]> = fc.oneof(
   {
     weight: 3,
@@ -87,7 +85,10 @@ export const wallet = (keys: Omit<KeySettings, 'kind'>, mode: 'ap' | 'cp' = 'ap'
   },
 });
 
-/** Services for one account, replicated on all three hosts, with a single-host front end in each city. */
+/**
+ * Services for one account, replicated on all three hosts, with a single-host front end (such as a card terminal)
+ * in each city.
+ */
 function bank(name: string, books: KeySettings, frontEnd: KeySettings, balance: number): Services {
   const key = `${name}:one`;
   const frontEnds = CITIES.map((host): [string, ServiceSettings] => [
@@ -108,7 +109,6 @@ export const cards = (balance = BALANCE, limit = 100): Services =>
 export const neft = (balance = BALANCE): Services =>
   bank('neft', { kind: 'clearing', every: BATCH }, { kind: 'orders' }, balance);
 
-/** Builds a three-city scenario with an idle client for each host of each client-facing service. */
 export function threeCityScenario(services: Services): Scenario {
   const asked = Object.entries(services).filter(([id]) => id !== 'cards' && id !== 'neft');
   return {
@@ -209,7 +209,6 @@ export function findFailingPlan(
   return plan ? JSON.stringify(plan) : null;
 }
 
-/** Returns the balance of the service's only key on each live replica. */
 export function balancesOf(run: Simulation, service: string): number[] {
   const { services } = run.scenario;
   const [index, [key]] = [
@@ -221,7 +220,6 @@ export function balancesOf(run: Simulation, service: string): number[] {
     .map(({ slot }) => run.held(slot, key!)!.data!);
 }
 
-/** Returns the total rupees of all acknowledged payments. */
 export const acknowledgedRupees = ({ history }: Simulation): number =>
   history.reduce((sum, { op, outcome }) => {
     const isPaid = op.f === 'update' && op.change.kind === 'pay' && outcome === 'ok';
@@ -239,7 +237,6 @@ export function script(run: Simulation) {
       act: { kind: 'change', key, change: { kind: 'pay', amount } },
     });
   };
-  /** Runs until `at` and returns the outcome of each scripted request. */
   const answers = (at: number): string[] => {
     run.runUntil(ms(at));
     return run.hands.map(({ outcome, why }) => why ?? outcome ?? 'open');

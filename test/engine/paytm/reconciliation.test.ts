@@ -1,4 +1,3 @@
-/** Checks that the conflicts add up exactly to the acknowledged payments minus what the accounts cover. */
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../../src/engine/index.ts';
 import { reconcile, rupeesOf } from '../../../src/engine/scenario/reconciliation.ts';
@@ -33,7 +32,10 @@ const SERVICE_SETUPS = {
   neft: neft(),
 };
 
-/** Computes the uncovered amount independently, from replies and replica balances. NaN if replicas disagree. */
+/**
+ * Computes the money paid out but not covered by the balance, independently of the engine, from replies and
+ * replica balances. NaN if replicas disagree.
+ */
 function difference(run: Simulation): number {
   const [[service, { initial }]] = Object.entries(run.scenario.services) as [
     [string, Simulation['scenario']['services'][string]],
@@ -53,7 +55,7 @@ const addsUp = (run: Simulation): boolean => {
 const kindsIn = new Set<string>();
 
 test.each(Object.entries(SERVICE_SETUPS))(
-  'conflicts add up to the uncovered amount throughout a run, and match the final balances: %s',
+  'the listed conflicts add up to the money paid out but not covered: %s',
   { timeout: 3_600_000 },
   (_, services) => {
     const wrong = findFailingPlan(
@@ -108,7 +110,7 @@ function kindsAt(run: Simulation, at: number): string[] {
   return reconcile(run).conflicts.map(({ kind }) => kind);
 }
 
-test('a payment on a crashed replica’s disk is listed as waiting, and stays listed as lost once overwritten', () => {
+test('a payment held only by a crashed replica is listed as waiting, then as lost once overwritten', () => {
   const run = started(threeCityScenario(wallet({})));
   const { act, pay } = script(run);
   act(100, { kind: 'cut', fibres: A_OFF });

@@ -1,4 +1,3 @@
-/** Tests the ledger CRDT, a wallet stored as a set of payments: none is lost, and limits bound the overdraft. */
 import { describe, expect, test } from 'vitest';
 import { rights } from '../../../src/engine/datatypes/counter/shares.ts';
 import { KINDS } from '../../../src/engine/datatypes/index.ts';
@@ -25,7 +24,6 @@ const LIMIT = 100;
 const AGREED = CALM + ms(7000);
 const LONG = 3_600_000;
 
-/** Returns a ledger kind with a bug injected by overriding parts of the configured kind. */
 const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
   ...ledger,
   under: (options) => {
@@ -60,8 +58,8 @@ describe('a ledger with escrow rights', () => {
     },
   );
 
-  // On leaving CP each replica keeps its whole log, so the ledger may include uncommitted payments. Only
-  // acknowledged ones are bounded.
+  // On leaving CP each replica keeps its whole log, so the ledger may include uncommitted payments and go below
+  // zero. Check only the acknowledged payments.
   test(
     'acknowledges no more than the initial balance across a switch to CP and back',
     { timeout: LONG },
@@ -128,7 +126,7 @@ describe('a ledger with escrow rights', () => {
   });
 });
 
-describe('a ledger with a partition limit', () => {
+describe('a ledger with a spending limit for partitions', () => {
   const beyond = (kind: Kind, runs: number) =>
     findFailingPlan(
       // No mode switches: under CP, payments during a partition are bounded only by the balance.
@@ -156,7 +154,7 @@ describe('a ledger with a partition limit', () => {
     expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
   });
 
-  test('fails payments beyond the limit while one replica is unreachable, until it acknowledges them', () => {
+  test('fails payments beyond the limit until an unreachable replica has acknowledged the earlier ones', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
@@ -197,7 +195,7 @@ describe('a ledger merged by union', () => {
     expect(forgetting(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
   });
 
-  test('never spreads a payment lost in a crash before the disk sync, so its rights are spent once', () => {
+  test('does not replicate a payment that is lost in a crash before the disk sync', () => {
     const base = threeCityScenario(wallet({ join: 'merge', limit: 'share' }));
     const disk = { kind: 'constant', micros: ms(150) } as const;
     const run = started({ ...base, hosts: base.hosts.map((host) => ({ ...host, disk })) });

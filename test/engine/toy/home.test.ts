@@ -1,4 +1,3 @@
-/** Checks that a new protocol needs only a ProtocolRecord to be run, measured, displayed and switched. */
 import { expect, test } from 'vitest';
 import { composeSimulation, overall, resolveScenario } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
@@ -11,7 +10,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { ISLAND, check, ms, pay, runOf } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** The toy protocol replaces AP, because scenarios can name only the modes in modes.ts. */
+/** The toy protocol takes the place of AP, because scenarios can name only the modes in modes.ts. */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,
@@ -44,7 +43,7 @@ test('a custom protocol serves payments from any client and is checked like a bu
   expect(simulation.clone().traceHash()).toBe(simulation.traceHash());
 });
 
-test('a custom protocol’s single replica is unavailable across a partition, and each side reports its replica count', () => {
+test('a custom protocol’s single replica is unavailable across a partition', () => {
   const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
   const run = runOf({ interventions: [cut, check(ms(2000), 'asha'), check(ms(2000), 'ravi')] });
   const simulation = composed(run);
@@ -74,7 +73,7 @@ test.each(['cp', 'tunable'] as const)(
   },
 );
 
-test('a custom protocol’s balances reach the page’s phones', () => {
+test('a custom protocol’s balances reach the clients shown on the page', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
   const { slice } = host.frame(ms(2000), Infinity);

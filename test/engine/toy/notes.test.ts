@@ -1,4 +1,3 @@
-/** Checks that a new data type needs only a Kind record to be changed, replicated and displayed. */
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, resolveScenario } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
@@ -9,7 +8,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ms, pay, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
 
-/** The toy type replaces `wallet`, because scenarios can name only the built-in kinds. */
+/** The toy data type takes the place of `wallet`, because scenarios can name only the built-in types. */
 const parts = { ...fullEngineParts, kindsOf: kindsAmong({ wallet: notes }) };
 
 function composed(run: Run): Simulation {
@@ -24,7 +23,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type under %s', (
   const run = runOf({
     mode,
     interventions: [
-      // The purse starts with one 500 note and one 100 note.
+      // The toy purse starts with one ₹500 banknote and one ₹100 banknote.
       pay(ms(1000), 'asha', 100),
       pay(ms(2000), 'ravi', 300),
       check(ms(3000), 'ravi'),
@@ -62,7 +61,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type under %s', (
     expect(simulation.hands.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
   });
 
-  test('is displayed by the value labels on the map and by the phones', () => {
+  test('is displayed for both the replicas and the clients on the page', () => {
     let now = 0;
     const wallMs = (): number => (now += 1000);
     const host = new RunHost(checkpointAt(run), { wallMs, createSimulation: composed });

@@ -13,7 +13,7 @@ const purse = (notes: readonly number[]): Content => ({
   is: notes,
 });
 
-/** Splits an amount into notes, largest first, dropping any remainder. */
+/** Splits an amount into banknotes, largest first, dropping any remainder. */
 function inNotes(amount: number): readonly number[] {
   let left = amount;
   return VALUES.flatMap((value) => {
@@ -23,7 +23,7 @@ function inNotes(amount: number): readonly number[] {
   });
 }
 
-/** Returns the notes left after paying exactly `amount`, largest first, or null if that is not possible. */
+/** Returns the banknotes left after paying exactly `amount`, largest first, or null if that is not possible. */
 function without(notes: readonly number[], amount: number): readonly number[] | null {
   const left = [...notes];
   let open = amount;

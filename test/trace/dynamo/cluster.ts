@@ -15,7 +15,7 @@ import type {
   Value,
 } from '../../../src/engine/model.ts';
 import { dynamoConfig } from '../../../src/engine/protocol/dynamo/config.ts';
-import { dynamo } from '../../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoNote } from '../../../src/engine/protocol/dynamo/notes.ts';
 import type {
   DynamoConfig,
@@ -73,7 +73,7 @@ export function cluster(
   const made: Cluster = {
     config,
     now: SECOND,
-    states: members.map((member) => dynamo.boot(member, config, [])),
+    states: members.map((member) => dynamoProtocol.boot(member, config, [])),
     journals: members.map(() => []),
     outboxes: members.map(() => []),
     timers: members.map(() => new Map()),
@@ -97,7 +97,7 @@ function step(of: Cluster, replica: ReplicaId, input: Input<DynamoTypes>): void 
   const state = of.states[replica];
   if (state === undefined) return;
   const outbox = of.outboxes[replica]!;
-  dynamo.step(state, input, of.config, {
+  dynamoProtocol.step(state, input, of.config, {
     send: (to, message) => outbox.push({ kind: 'send', flight: { from: replica, to, message } }),
     setTimer(timer, min, max) {
       of.timers[replica]!.set(timer, of.now + min);
@@ -140,7 +140,6 @@ function flush(of: Cluster, replica: ReplicaId, synced: boolean): void {
   }
 }
 
-/** Syncs a replica's disk and releases its blocked effects. For `disk: 'manual'`. */
 export function sync(of: Cluster, replica: ReplicaId): void {
   flush(of, replica, true);
 }
@@ -154,7 +153,6 @@ export function invoke(of: Cluster, replica: ReplicaId, op: Operation): Operatio
   return id;
 }
 
-/** Retries operation `id` at the given replica. */
 export function retry(of: Cluster, replica: ReplicaId, id: OperationId, op: Operation): void {
   of.log.push(`n${replica} invoke ${describe.id(id)} ${describe.operation(op)}`);
   const request = { id, client: Math.floor(id / 2 ** 24) - 1, op };
@@ -194,7 +192,6 @@ export function deliver(
 export type Joined = (a: ReplicaId, b: ReplicaId) => boolean;
 const everyone: Joined = () => true;
 
-/** A partition in which replicas can reach only members of their own group. */
 export function groups(...members: readonly (readonly ReplicaId[])[]): Joined {
   return (a, b) => members.some((group) => group.includes(a) && group.includes(b));
 }
@@ -208,7 +205,6 @@ export function deliverAll(of: Cluster, joined: Joined = everyone): void {
   }
 }
 
-/** Drops all in-flight messages from `from` to `to` and returns their count. */
 export function drop(of: Cluster, from: ReplicaId, to: ReplicaId): number {
   let dropped = 0;
   for (let index = of.flights.length - 1; index >= 0; index -= 1) {
@@ -248,7 +244,7 @@ export function crash(of: Cluster, replica: ReplicaId): void {
 
 export function restart(of: Cluster, replica: ReplicaId): void {
   of.log.push(`n${replica} restart`);
-  of.states[replica] = dynamo.boot(replica, of.config, of.journals[replica]!);
+  of.states[replica] = dynamoProtocol.boot(replica, of.config, of.journals[replica]!);
   step(of, replica, { kind: 'started', now: clockOf(of, replica) });
 }
 
@@ -258,13 +254,12 @@ export function state(of: Cluster, replica: ReplicaId): DynamoState {
   return found;
 }
 
-/** The value of `key` at each live replica. */
 export function held(of: Cluster, key = 'wallet'): (number | null)[] {
-  return of.states.flatMap((at) => (at === undefined ? [] : [dynamo.held(at, key).data]));
+  return of.states.flatMap((at) => (at === undefined ? [] : [dynamoProtocol.held(at, key).data]));
 }
 
 export function hintsAt(of: Cluster, replica: ReplicaId): number {
-  return dynamo.facts(state(of, replica)).hints;
+  return dynamoProtocol.facts(state(of, replica)).hints;
 }
 
 export function notesOf<Kind extends DynamoNote['kind']>(

@@ -1,4 +1,3 @@
-/** Formats events as lines of a golden trace. */
 import { INITIAL, amountOf, clientOf, ordinalOf } from '../../../src/engine/model.ts';
 import type { Micros, Operation, OperationId, Reply, Value } from '../../../src/engine/model.ts';
 import type { DynamoNote } from '../../../src/engine/protocol/dynamo/notes.ts';

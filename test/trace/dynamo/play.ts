@@ -14,14 +14,13 @@
  */
 import { INITIAL, operationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId } from '../../../src/engine/model.ts';
-import { dynamo } from '../../../src/engine/protocol/dynamo/dynamo.ts';
+import { dynamoProtocol } from '../../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig, DynamoTimer } from '../../../src/engine/protocol/dynamo/types.ts';
 import * as bare from './cluster.ts';
 import * as describe from './describe.ts';
 
 export interface Played {
   readonly text: string;
-  /** The kinds of protocol note emitted during the trace. */
   readonly notes: ReadonlySet<string>;
 }
 
@@ -109,8 +108,8 @@ function execute(
     case 'show':
       for (const [replica, state] of nodes.states.entries()) {
         if (state === undefined) continue;
-        const { data, id } = dynamo.held(state, first);
-        const hints = dynamo.facts(state).hints;
+        const { data, id } = dynamoProtocol.held(state, first);
+        const hints = dynamoProtocol.facts(state).hints;
         nodes.log.push(`n${replica} ${first}=${data}(${describe.id(id)}) hints=${hints}`);
       }
       return;

@@ -47,7 +47,7 @@ export interface Seat {
   journal: RaftRecord[];
   /** Number of journal records that are durable. */
   synced: number;
-  /** Number of journal records that must be synced before effects are released. */
+  /** Number of journal records that must be synced before the replica's blocked messages and replies are released. */
   awaited: number;
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
@@ -120,7 +120,6 @@ export class Cluster {
     return state;
   }
 
-  /** The value that a replica has applied for `key`. */
   value(id: ReplicaId, key: Key = 'x'): number | null {
     return this.protocol.held(this.state(id), key).data;
   }
@@ -151,7 +150,6 @@ export class Cluster {
     }
   }
 
-  /** Delivers a message directly to `to`, as if `from` had sent it. */
   inject(from: ReplicaId, to: ReplicaId, message: RaftMessage): void {
     this.say(`n${from}->n${to} ${describeMessage(message)}`);
     this.step(to, { kind: 'deliver', now: this.clock(to), from, message });
@@ -317,7 +315,6 @@ function name(id: number): string {
 
 const NAMED = new Set(['id', 'serves']);
 
-/** Formats an object as `kind key=value ...`, in property order. */
 function fields({ kind, ...rest }: { readonly kind: string }): string {
   const pairs = Object.entries(rest).map(
     ([key, value]: [string, unknown]) =>

@@ -24,7 +24,10 @@ interface Transfer {
 
 /** Search steps spent explaining a wrong total before giving up without blame. */
 const TRIES = 100_000;
-/** Maximum number of candidate transfers. With more, some combination always fits by chance. */
+/**
+ * Maximum number of transfers to consider as the cause of a wrong total. With more, some combination always fits
+ * by chance.
+ */
 const SUSPECTS = 500;
 
 export function judgeBank(
@@ -61,7 +64,8 @@ export function judgeBank(
     if (read.call > lastCorrect.call) lastCorrect = { accounts, call: read.call };
   }
   const judged = invariant(checked, breaches);
-  // Assigning blame needs a search, so do it only for the reported breaches.
+  // Finding the transfers to blame needs a search, so do it only for the two violations that are reported: the
+  // first and the worst.
   const explained = (shown: Breach<BankBreach> | null): Breach<BankBreach> | null =>
     shown && { ...shown, blame: blames.get(shown)?.() ?? [] };
   return { ...judged, first: explained(judged.first), worst: explained(judged.worst) };

@@ -31,13 +31,11 @@ interface ReadResult {
   readonly shown: ReadonlySet<Element>;
 }
 
-/** Identifies `value` within the set that the operation targets. */
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
 
 export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
   const answers = successfulOperations(operations);
   const { elements, duplicates } = elementsOf(answers);
-  /** Reads by key, in invocation order. */
   const reads = new Map<string | null, ReadResult[]>();
   for (const read of answers.filter(({ f }) => f === 'read').toSorted((a, b) => a.call - b.call)) {
     const shown = new Set(valuesIn(read).map((value) => elements.get(idOf(read, value))!));
@@ -70,7 +68,6 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
   return { ...invariant(checked, [...lost, ...duplicates]), stale, neverRead };
 }
 
-/** Collects all elements known to be added, by id, and the duplicates within single reads. */
 function elementsOf(answers: readonly RecordedOperation[]) {
   const elements = new Map<string, Element>();
   const duplicates: Breach<SetBreach>[] = [];
@@ -91,7 +88,6 @@ function elementsOf(answers: readonly RecordedOperation[]) {
   return { elements, duplicates };
 }
 
-/** The values that a read returned, or the value that an add added. */
 function valuesIn({ f, asked, answered }: RecordedOperation): readonly unknown[] {
   if (f === 'read') return answered as readonly unknown[];
   return f === 'add' ? [asked] : [];
@@ -101,7 +97,6 @@ function breachOf(kind: SetBreach, { of, by }: Element, at: number): Breach<SetB
   return { kind, at, blame: by === at ? [] : [by], of, found: null, expected: null };
 }
 
-/** Checks that no two `generate` operations returned the same id. */
 export function judgeUniqueIds(
   operations: readonly RecordedOperation[],
 ): InvariantJudgement<'twice'> {

@@ -41,7 +41,6 @@ export const isEventualModel = (model: RecordedModel): boolean =>
 
 type Operations = readonly RecordedOperation[];
 
-/** The result of checking one set's or counter's reads. */
 interface Findings {
   readonly unexpected: readonly ConvergenceBreach[];
   /** Returns a divergence for each read that misses an add known before the read began. */
@@ -101,7 +100,6 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   };
 }
 
-/** Canonical form of a read's result, independent of element order. */
 function stateOf({ answered }: RecordedOperation): string {
   const parts: readonly unknown[] = Array.isArray(answered) ? answered : [answered];
   return [...new Set(parts.map((part) => JSON.stringify(part)))].sort().join();
@@ -162,7 +160,7 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
 
 function ofCounter(first: number, adds: Operations, reads: Operations): Findings {
   const unexpected: ConvergenceBreach[] = [];
-  // A replica may have received any subset of the adds invoked so far.
+  // Track the values that a read may return: its replica may have received any subset of the adds invoked so far.
   let [low, high, next] = [first, first, 0];
   let sums = Number.isSafeInteger(first) ? new Set([first]) : null;
   for (const { index: read, answered, end } of reads.toSorted((a, b) => a.end - b.end)) {

@@ -1,4 +1,3 @@
-/** Selects the invariants that apply to a history and checks them. */
 import type { OperationRecord } from '../../history/history.ts';
 import { byKey, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded.ts';
@@ -27,10 +26,8 @@ export interface DomainJudged {
   readonly negative?: InvariantJudgement<'negative'>;
 }
 
-/** Selects the operations that an invariant covers. */
 export type Scope = (record: OperationRecord) => boolean;
 
-/** Checks the invariants of a simulated run. `initial` returns a key's initial value. */
 export function judgeDomain(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
@@ -46,7 +43,6 @@ export function judgeDomain(
   };
 }
 
-/** Checks the invariants that apply to an imported history. */
 export function judgeRecordedDomain(
   history: RecordedHistory,
   options: BankOptions = {},
@@ -70,7 +66,10 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/** Checks for double bookings key by key. Converting a long history at once would put pressure on the GC. */
+/**
+ * Checks for double bookings one key at a time, because converting a whole long history to operation records would
+ * put pressure on the GC.
+ */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

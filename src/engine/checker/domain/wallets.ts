@@ -11,7 +11,6 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 
 type Placed = OperationRecord & { readonly at: number };
 
-/** Operations that succeeded or were declined, in completion order. */
 function answeredOf(records: readonly OperationRecord[]): readonly Placed[] {
   return records
     .map((record, at): Placed => ({ ...record, at }))
@@ -41,7 +40,6 @@ export function judgeBookings(
   return invariant(checked, breaches);
 }
 
-/** Running totals for one stock. */
 interface Stock {
   /** Upper bound on the amount that was ever available. */
   there: number;
@@ -49,7 +47,6 @@ interface Stock {
   readonly sales: { readonly at: number; readonly amount: number }[];
 }
 
-/** Checks for overselling. `initial` returns a key's initial value. */
 export function judgeSales(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
@@ -86,7 +83,6 @@ export function judgeSales(
   return invariant(checked, breaches);
 }
 
-/** The fewest sales that together exceed `left`. */
 function fewestSalesExceeding(sales: Stock['sales'], left: number): readonly number[] {
   const found: number[] = [];
   let sum = 0;
@@ -104,7 +100,6 @@ interface Moment {
   readonly isAnswer: boolean;
 }
 
-/** The invocations and completions of all operations, in history order. */
 function momentsOf(records: readonly OperationRecord[]): readonly Moment[] {
   const moments: Moment[] = [];
   records.forEach((record, at) => {

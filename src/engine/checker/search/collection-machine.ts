@@ -1,4 +1,7 @@
-/** Adapts a sequential object to the search by numbering its states and actions on first use. */
+/**
+ * Adapts a data type's sequential specification to the linearizability search, by numbering its states and actions
+ * on first use.
+ */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Sequential } from './collections.ts';
 import { IMPOSSIBLE, Numbering } from './machine.ts';
@@ -16,7 +19,7 @@ export class CollectionMachine<State> implements Machine {
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /** One representative operation per action. */
+  /** For each action number, one operation with that action's arguments and result. */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();
@@ -80,7 +83,6 @@ export class CollectionMachine<State> implements Machine {
     return this.object.gives?.(this.operations[action]!, this.wanted[want]) === true;
   }
 
-  /** True for a read-only operation without a result, which constrains nothing. */
   private isUnansweredRead(operation: RecordedOperation): boolean {
     return this.object.looks(operation) && operation.type !== 'ok';
   }

@@ -12,7 +12,6 @@ export interface Sequential<State> {
    * had any result.
    */
   after(state: State, operation: RecordedOperation): State | undefined;
-  /** True if the operation is read-only. */
   looks(operation: RecordedOperation): boolean;
   /** Optional pruning hint; see `Machine.wants`. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
@@ -28,7 +27,10 @@ const same = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
-/** A string with get, put and append. The null state stands for any string that is no prefix of a read result. */
+/**
+ * Specification of a string with get, put and append. The null state stands for every string that is not a prefix
+ * of any read's result.
+ */
 export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
   const answers = operations
@@ -53,7 +55,7 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // Appends in the wrong order can only be undone by a put.
+    // If the state is not a prefix of the read's result, no append can fix it, so the read needs a put.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
@@ -84,7 +86,10 @@ export function bag(init: unknown): Sequential<readonly string[]> {
       const at = left?.indexOf(text(item)) ?? -1;
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
-  /** The queue was found empty, so each remaining item must cancel against a `TAKEN` marker. */
+  /**
+   * The queue was found empty, so every remaining item must have gone to a dequeue of unknown outcome. Removes
+   * each item with one `TAKEN` marker; undefined if markers run out.
+   */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
     return 2 * left > state.length ? undefined : state.slice(0, state.length - 2 * left);
@@ -138,8 +143,8 @@ export function sequentialCounter(init: unknown): Sequential<number> {
 }
 
 /**
- * A bank without overdrafts. The null state means that the balances are unknown until the first read, which is
- * therefore not read-only.
+ * Specification of a bank without overdrafts. The null state means that the balances are unknown. The first read
+ * then sets them, so it does not count as read-only.
  */
 export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
@@ -163,14 +168,14 @@ export function bank(init: unknown, operations: Operations): Sequential<Table | 
 interface Step {
   readonly reads: boolean;
   readonly key: string;
-  /** The value as JSON. */
   readonly value: string;
 }
 
 /**
- * Registers accessed by transactions, each a list of reads and writes. A null read has no result or, with
- * `isNilSeen`, saw an unwritten key. A scalar `init` applies to every key. The state holds only written keys that
- * are read later, as JSON, or null for a value that is never read.
+ * Specification of registers accessed by transactions (lists of reads and writes). A read of null has no result
+ * or, with `isNilSeen`, saw an unwritten key. A scalar `init` applies to every key.
+ * The state holds only the written keys that are read later. Their values are JSON, or null if that value is never
+ * read.
  */
 export function multiRegister(
   init: unknown,
@@ -201,7 +206,7 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // A read-only transaction must return the state unchanged.
+      // Skip the pruning of keys below for a read-only transaction, which must return the state unchanged.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));
@@ -219,7 +224,6 @@ export function multiRegister(
   };
 }
 
-/** A transaction's writes and, if it succeeded, its reads. */
 function stepsOf(
   { type, asked, answered }: RecordedOperation,
   isNilSeen: boolean,

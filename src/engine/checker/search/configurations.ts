@@ -17,7 +17,10 @@ export class Configurations {
   private used = 1;
   private count = 0;
 
-  /** Adds a configuration. Returns false if an equal or better one is already known. */
+  /**
+   * Adds a configuration. Returns false if it is already known, with the same or fewer operations of unknown
+   * outcome used (`spent`).
+   */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);
     const { store } = this;

@@ -24,7 +24,7 @@ interface Write {
   readonly end: number;
 }
 
-/** Maximum number of operations; a larger cycle would not help a reader. */
+/** Maximum number of operations to search for a cycle. A larger cycle would be too long for a person to follow. */
 const MOST = 40;
 
 /** Finds an ordering cycle. Empty if a value has several possible writers or the model has no overwrites. */
@@ -73,7 +73,8 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The lengths do not add up (one text may occur inside another), so the writers are ambiguous.
+    // The lengths of the matched appends do not add up to the read's length (one text may occur inside another),
+    // so the writers are ambiguous.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
@@ -120,7 +121,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Rule out writes that completed before a later write of the same value that precedes this read.
+      // If the same value was written again before this read began, rule out the writes that completed before that
+      // later write.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),
@@ -140,7 +142,6 @@ class Order {
   readonly edges: JudgedEdge[] = [];
   private readonly operations: Operations;
 
-  /** Starts with the real-time order. */
   constructor(operations: Operations) {
     this.operations = operations;
     for (const a of operations) {
@@ -165,7 +166,6 @@ class Order {
     return null;
   }
 
-  /** The shortest path between two operations, or null. */
   path(from: number, to: number): readonly JudgedEdge[] | null {
     let paths: readonly (readonly JudgedEdge[])[] = [[]];
     const reached = new Set<number>();

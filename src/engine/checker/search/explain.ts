@@ -1,4 +1,3 @@
-/** Builds the witness for a non-linearizable history: a minimal subset, the blamed operation and a cycle. */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Witness } from '../judgement.ts';
 import { orderingCycleOf } from './cycle.ts';
@@ -16,7 +15,10 @@ type Operations = readonly RecordedOperation[];
 /** A generator that yields sets of operations and is resumed with whether they are linearizable. */
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
-/** Builds a witness from `known`, one object's operations, which were linearizable until their last event. */
+/**
+ * Finds a minimal non-linearizable subset (`Witness`) of `known`: one object's operations, which are linearizable
+ * up to but not including their last event.
+ */
 export function* explain(
   model: RecordedModel,
   init: unknown,
@@ -49,7 +51,6 @@ export function* explain(
 
 const ANSWERED: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'txn', 'update']);
 
-/** The last operation to return a value or, if there is none, the last to complete. */
 function toBlame(members: Operations): RecordedOperation {
   const answeredOperations = members.filter(({ f, type }) => type === 'ok' && ANSWERED.has(f));
   const done = members.filter(({ end }) => end !== Infinity);
@@ -79,7 +80,7 @@ function candidateResults(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // The result may be missing only a final append.
+      // The read may have been valid with one more append at the end, so try each append as a suffix.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }

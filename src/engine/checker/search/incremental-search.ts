@@ -1,10 +1,9 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
-  /** Number of configurations explored so far. */
   readonly steps: number;
   /**
-   * After a failed search: the prefix before event `reached` is linearizable, and no order gets past event `limit`
-   * if operations that fail later are left out.
+   * Bounds on the first violating event, set after a failed search. The history before event `reached` is
+   * linearizable. No linearization gets past event `limit`, ignoring operations that fail later.
    */
   readonly reached: number;
   readonly limit: number;

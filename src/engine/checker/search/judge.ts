@@ -25,10 +25,8 @@ const MOST_TO_EXPLAIN = 100_000;
 /** Objects are searched round-robin, starting with this many steps; each round is `LONGER` times longer. */
 const FIRST_TURN = 2000;
 const LONGER = 4;
-/** Search steps between progress reports. */
 const SLICE = 20_000;
 
-/** An object not yet shown to be linearizable, and its search once started. */
 interface PendingObject {
   readonly object: JudgedObject;
   quest: IncrementalSearch | null;
@@ -41,13 +39,11 @@ export class LinearizabilityJudge {
   private readonly options: JudgeOptions;
   private readonly objects: readonly JudgedObject[];
   private readonly operations: number;
-  /** Index of the last event. */
   private readonly end: number;
   private readonly work: Generator<void, void>;
   private steps = 0;
   private allowed = 0;
   private explainedOperations = 0;
-  /** The object currently being searched. */
   private current: PendingObject | null = null;
   private verdict: Verdict = 'unknown';
   private firstBad: number | null = null;
@@ -102,7 +98,7 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstBad(object, pending.quest, until);
-        // Other objects matter only if they have an earlier violation.
+        // A violation was found, so search the other objects only for an earlier one.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;
@@ -151,7 +147,10 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs a search for up to `turn` steps, yielding whenever the caller's slice is used up. */
+  /**
+   * Runs a search for up to `turn` steps, yielding whenever the steps granted by the current call to `run` are
+   * used up.
+   */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

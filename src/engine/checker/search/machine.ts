@@ -10,9 +10,7 @@ export interface Machine {
   readonly initial: number;
   /** Cost of the states created so far, in search steps. */
   readonly effort: number;
-  /** The state after an action, or IMPOSSIBLE. */
   step(state: number, action: number): number;
-  /** True if the action is read-only in every state. */
   looks(action: number): boolean;
   /**
    * Preconditions that other actions must supply (`gives`) before an impossible action can become possible. May be
@@ -22,7 +20,6 @@ export interface Machine {
   gives(action: number, want: number): boolean;
 }
 
-/** An operation to be placed by the search. */
 export interface SearchTask {
   readonly action: number;
   /** Event indices between which the operation took effect. `end` is Infinity if the outcome is unknown. */
@@ -32,7 +29,6 @@ export interface SearchTask {
   readonly expires?: number | undefined;
 }
 
-/** Assigns consecutive numbers to names, in order of first use. */
 export class Numbering {
   private readonly numbers = new Map<string | number, number>();
 

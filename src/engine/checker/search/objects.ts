@@ -1,4 +1,3 @@
-/** Splits a history into independent objects, each checked separately. */
 import { byKey, operationsOf, firstUnder } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { unitsOf } from './reads-from.ts';
@@ -23,7 +22,6 @@ import { SerialOrder } from './serial-order.ts';
 import { uniqueQueue } from './unique-queue.ts';
 import { hasUniqueValues, uniqueValues } from './unique.ts';
 
-/** The operations on one object, in invocation order. */
 export type JudgedObject = readonly RecordedOperation[];
 
 /** Models whose `init` table is one object's state. For other models it holds a value per key. */
@@ -36,7 +34,6 @@ export function objectsOf({ model, events }: RecordedHistory): readonly JudgedOb
   return isOne ? [operations] : [...byKey(operations).values()];
 }
 
-/** The initial state of one of the history's objects. */
 export function initialStateOf(
   { model, init }: RecordedHistory,
   [operation]: JudgedObject,
@@ -55,7 +52,6 @@ export function operationsUntil(object: JudgedObject, until: number): JudgedObje
   return known;
 }
 
-/** Chooses and creates the linearization search for one object's operations. */
 export function searchFor(
   model: RecordedModel,
   init: unknown,
@@ -86,7 +82,7 @@ function fastCheckFor(
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // In Knossos, a read of nil has no result.
+    // Drop reads of nil, which in Knossos histories mean that the read has no result.
     const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
     return { ...transaction, steps };
   });

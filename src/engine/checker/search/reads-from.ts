@@ -1,4 +1,3 @@
-/** Reduces register transactions to their reads-from relation, the input of the serial order search. */
 import { firstUnder } from '../../history/recorded.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';

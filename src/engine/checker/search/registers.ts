@@ -5,18 +5,15 @@ import type { Machine, SearchTask } from './machine.ts';
 
 /** What an operation implies about a register's value. An absent field implies nothing; null is a value. */
 export interface RegisterEffect {
-  /** The value that the operation observed. */
   readonly saw?: unknown;
   /** A value that the register did not hold (from a failed CAS). */
   readonly missed?: unknown;
-  /** The value that the operation wrote. */
   readonly made?: unknown;
 }
 
 export const FREE = 'free';
 const HELD = 'held';
 
-/** Returns null if the operation neither observed nor wrote a value. */
 export function registerEffectOf(
   model: RecordedModel,
   operation: RecordedOperation,
@@ -52,7 +49,6 @@ function sawAndMade(value: unknown): RegisterEffect {
   return { saw, made };
 }
 
-/** An operation's effect on a register, with values replaced by numbers. */
 export interface RegisterClaim {
   readonly saw: number;
   readonly missed: number;
@@ -61,7 +57,7 @@ export interface RegisterClaim {
   readonly end: number;
 }
 
-/** Marks a field of a claim that the operation does not constrain. */
+/** Value of a `RegisterClaim` field about which the operation implies nothing. */
 export const NOTHING = -1;
 
 export interface Register {
@@ -75,7 +71,8 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Key numbers directly: most values are numbers, and JSON would turn infinities into null.
+  // Use numbers as map keys without converting them to JSON: most values are numbers, and JSON would turn
+  // infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);

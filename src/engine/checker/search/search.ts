@@ -16,7 +16,10 @@ import type { IncrementalSearch } from './incremental-search.ts';
 const HEAD = 0;
 /** Number of entries to scan ahead for the next read-only task. */
 const AHEAD = 100;
-/** Configuration comparisons that count as one step. They matter only when many configurations are alike. */
+/**
+ * This many comparisons of configurations count as one step of the budget. Their cost matters only when many
+ * configurations are alike.
+ */
 const COMPARISONS_A_STEP = 30;
 
 /** Identical operations of unknown outcome. They are placed in invocation order. */
@@ -40,13 +43,12 @@ export class LinearizationSearch implements IncrementalSearch {
   /** Tasks that must be placed, in invocation order. */
   private readonly required: readonly SearchTask[];
   private readonly optional: readonly OptionalGroup[];
-  /** Number of placed operations from each optional group. */
+  /** For each group of identical operations of unknown outcome, how many have been placed in the order. */
   private readonly spent: number[];
   /** Circular doubly linked list of events. `taskAt` is i for task i's call and ~i for its completion. */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly taskAt: Int32Array;
-  /** The list entries of each task's call and completion. */
   private readonly callOf: Int32Array;
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
@@ -56,7 +58,10 @@ export class LinearizationSearch implements IncrementalSearch {
   private state: number;
   /** The current configuration: the task that completes next, the state, then all open tasks. */
   private readonly here: number[] = [];
-  /** State before the last placed task if that was optional and nothing needs it yet; otherwise IMPOSSIBLE. */
+  /**
+   * If the last placed task has an unknown outcome and no task has needed its effect yet: the state before it.
+   * Otherwise IMPOSSIBLE.
+   */
   private without = IMPOSSIBLE;
   private arrived = true;
   private explored = 0;
@@ -157,7 +162,10 @@ export class LinearizationSearch implements IncrementalSearch {
     return [...this.optionalBranches(branches, required[here[0]!]!.end), ...branches];
   }
 
-  /** Optional operations invoked before `before` that change the state and have no required equivalent. */
+  /**
+   * Operations of unknown outcome that are worth trying next: invoked before event `before`, changing the state,
+   * and not identical to a completed operation in `branches`.
+   */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;
     const candidates: number[] = [];
@@ -171,7 +179,10 @@ export class LinearizationSearch implements IncrementalSearch {
     return candidates;
   }
 
-  /** True if `action` gives the same state without the optional operation that was just placed. */
+  /**
+   * True if `action` gives the same state whether or not the operation of unknown outcome that was just placed had
+   * happened.
+   */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;
     return this.machine.step(this.without, action) === this.machine.step(this.state, action);
@@ -198,7 +209,6 @@ export class LinearizationSearch implements IncrementalSearch {
     return true;
   }
 
-  /** True if an unplaced operation can supply `want` before `task` completes. */
   private isGiven(want: number, task: number): boolean {
     const { machine, required, next, taskAt } = this;
     const last = this.endOf[task]!;

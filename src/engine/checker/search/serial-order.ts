@@ -74,7 +74,6 @@ export class SerialOrder implements IncrementalSearch {
   private readonly isTimed: boolean;
   private readonly placed: Uint8Array;
   private readonly order: number[] = [];
-  /** The first unplaced transaction. */
   private next = 0;
   private looks = 0;
 
@@ -95,7 +94,8 @@ export class SerialOrder implements IncrementalSearch {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // Real-time order is tried first as a heuristic; if it is not required, retry without it.
+      // Prefer a transaction that respects real-time order, as a heuristic. If there is none and real-time order
+      // is not required, retry without it.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;
@@ -125,7 +125,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // A write that completed before this version's last reader began cannot lie between the two.
+      // A writer that completed before this version's last reader began cannot come between the version and that
+      // reader, so it must be placed first.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }

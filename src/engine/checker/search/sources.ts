@@ -25,7 +25,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last completion is a failure, treat its outcome as unknown: its effect may have been seen earlier.
+  // If the last operation to complete failed, treat its outcome as unknown, because an earlier read may have seen
+  // its effect.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -87,7 +88,6 @@ function accessesOfTransaction(
   });
 }
 
-/** The initial value of `key` in the given model. */
 export function initialUnder(model: RecordedModel, init: unknown, key: string): unknown {
   if (model === 'mutex') return FREE;
   return model === 'multi-register' || model === 'rw-register' ? firstUnder(init, key) : init;
@@ -96,7 +96,6 @@ export function initialUnder(model: RecordedModel, init: unknown, key: string): 
 export const isSameRecordedValue = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** A write of one value by the operation at index `at`. */
 export interface ValueWrite {
   readonly at: number;
   readonly key: string;
@@ -157,7 +156,6 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
   );
 }
 
-/** True if `reader`'s result may depend on `other`. */
 function mayDependOn(reader: RecordedOperation, other: RecordedOperation): boolean {
   const { f, type, asked, answered, end } = reader;
   if (other.call > end) return false;

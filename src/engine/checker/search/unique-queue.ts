@@ -82,8 +82,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * True if dequeues of unknown outcome can remove all unclaimed elements in time, given an empty queue at
-   * `emptyAt`.
+   * True if the dequeues of unknown outcome can remove, each before its deadline, all elements that no known
+   * dequeue returned, given that the queue is empty at `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -94,7 +94,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A later point helps only after another dequeue of unknown outcome has begun.
+    // Look for a moment at which the queue can be empty: try this dequeue's start, then the start of each dequeue
+    // of unknown outcome during it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -123,7 +124,8 @@ function fullTimes(elements: readonly Element[]): readonly Span[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ put, taken }) => {
     if (!taken) return [];
-    // The element is in once either operation has completed, and stays in until both have begun.
+    // The element is in the queue once its enqueue or dequeue has completed, and stays there until both have
+    // begun.
     const time = { call: Math.min(put.end, taken.end), end: Math.max(put.call, taken.call) };
     return time.call < time.end ? [time] : [];
   });

@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models whose operations form one long dependency chain. To allow shrinking, an operation whose source is removed
- * becomes a blind write.
+ * Models in which each operation depends on the previous one, so that none could be removed alone. To allow
+ * shrinking, an operation whose predecessor is removed becomes a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
@@ -39,7 +39,6 @@ export class HistorySubset {
     this.members = members;
   }
 
-  /** The member operations as a standalone history. */
   get operations(): Operations {
     const included = new Set(this.members);
     return this.members.map((at) => {
@@ -49,7 +48,7 @@ export class HistorySubset {
     });
   }
 
-  /** This subset without `left` and without every operation whose result may depend on those. */
+  /** This subset minus the operations in `left`, and minus every operation whose result may depend on a removed one. */
   without(left: readonly number[]): HistorySubset {
     const out = new Set(left);
     for (let before = -1; before !== out.size;) {

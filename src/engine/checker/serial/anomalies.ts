@@ -18,7 +18,6 @@ export const ISOLATION = [
 ] as const;
 export type Isolation = (typeof ISOLATION)[number];
 
-/** Anomalies that show in one or two reads, without a dependency cycle. */
 export type ReadAnomaly =
   | 'G1a'
   | 'G1b'
@@ -29,7 +28,6 @@ export type ReadAnomaly =
   | 'duplicate-elements'
   | 'incompatible-order';
 
-/** Anomalies that are dependency cycles. */
 export type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
 /** Suffix of a cycle's name: whether the cycle needs process order or real-time order. */
@@ -64,7 +62,10 @@ export interface CycleKind {
 }
 
 export interface CycleSearch extends CycleKind {
-  /** Selects the edges whose strongly connected components contain such a cycle or a worse one. */
+  /**
+   * The edge filter for computing strongly connected components. Each component then contains this kind of cycle
+   * or a more severe one.
+   */
   readonly search: CycleFilter;
   readonly shape: CycleShape;
   /** The strongest isolation level that can still hold given such a cycle; null if none. */

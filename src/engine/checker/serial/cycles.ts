@@ -1,4 +1,3 @@
-/** Finds the shortest cycle of a given shape within a strongly connected component. */
 import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
@@ -9,7 +8,10 @@ export interface CycleShape {
   readonly apart: boolean;
 }
 
-/** Edge budget for finding a shorter cycle: an amount per member of the component, plus a base amount. */
+/**
+ * Number of edges that the search for a shorter cycle may visit: an amount per node of the component, plus a base
+ * amount.
+ */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
 /** Budget multiplier while no cycle has been found yet. */
@@ -20,7 +22,10 @@ export class Cycles {
   /** Visit marks: the last component that contained each node, and the last walk that reached each state. */
   private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;
-  /** For each state, the previous transaction's state and the kind of the edge from it. */
+  /**
+   * Back pointers of the search: for each state, the state of the previous transaction on the path, and the kind
+   * of edge taken from it.
+   */
   private readonly before: Int32Array;
   private readonly cameBy: Uint8Array;
   private readonly ranks = new Map<number, Int32Array>();

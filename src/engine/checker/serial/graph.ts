@@ -23,7 +23,6 @@ export const KIND = {
   onward: 32,
 } as const;
 
-/** True for an anti-dependency (any `rw` kind): `to` wrote a version that `from` did not see. */
 export const isAntiDependency = (kind: number): boolean => (kind & ANTI_DEPENDENCIES) !== 0;
 export const ANTI_DEPENDENCIES = KIND.rw | KIND.rwInTime | KIND.rwInSession;
 
@@ -33,7 +32,6 @@ export interface DependencyEdge {
   readonly kind: number;
 }
 
-/** A growable `Int32Array`. */
 class IntList {
   length = 0;
   private held = new Int32Array(1024);
@@ -52,7 +50,6 @@ class IntList {
   }
 }
 
-/** Collects edges; `built()` returns the searchable graph. */
 export class DependencyGraph {
   /** Number of transactions. Nodes with this index or higher are auxiliary. */
   readonly transactions: number;
@@ -102,7 +99,6 @@ export class RangeEdges {
     this.places = new Map(targets.map((one, place) => [one, place]));
   }
 
-  /** Adds edges from `one` to all targets from index `from` on. */
   follow(one: number, kind: number, from = 0): void {
     const own = this.places.get(one) ?? -1;
     if (own < from) return this.lead(one, kind, from, this.targets.length);

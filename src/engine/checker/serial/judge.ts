@@ -1,4 +1,3 @@
-/** Finds the anomalies in a transactional history and the strongest isolation level that they allow. */
 import type { JudgedEdge } from '../judgement.ts';
 import type { EdgeWhy } from '../verdict.ts';
 import { STRONGEST_DESPITE, SEARCHES, implies, cycleKindOf, weaker } from './anomalies.ts';
@@ -98,7 +97,10 @@ export function isolationOf(
   };
 }
 
-/** For each component, one cycle of each kind not already implied, plus the strongest level left by all. */
+/**
+ * For each strongly connected component, finds one cycle of each kind that an earlier one does not imply. Also
+ * returns the strongest isolation level that all these cycles allow.
+ */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
   const cycles: (readonly DependencyEdge[])[] = [];
@@ -112,7 +114,8 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
       let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
-      // Fall back to any cycle, so that even a very large component is reported.
+      // The bounded search can miss the wanted kind of cycle in a very large component. Accept any cycle, so that
+      // the component is still reported.
       if (!cycle && known.length === 0 && shape.rest === search.kinds) {
         cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
       }
@@ -203,7 +206,6 @@ function anomalyOf(
     to: at(to),
     why: isAntiDependency(kind) ? ('overwrite' as const) : WHY[kind]!,
   }));
-  // Sort by completion, so that the transaction that closed the cycle comes last.
   const operations = cycle
     .map(({ from }) => transactions[from]!)
     .toSorted((a, b) => a.end - b.end)

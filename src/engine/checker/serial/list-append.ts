@@ -10,7 +10,6 @@ import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
-/** An anomaly that shows in one or two reads. */
 export interface FoundAnomaly {
   readonly flaw: ReadAnomaly;
   /** Indices of the transactions involved; the last one's result reveals the anomaly. */
@@ -27,11 +26,9 @@ interface Element {
   place: number;
 }
 
-/** The appends to one list, and the longest value read from it. */
 interface List {
   readonly elements: Map<unknown, Element>;
   longest: readonly unknown[];
-  /** The transaction that read `longest`. */
   reader: number;
   /** Flat pairs of (transaction, number of elements it read). */
   readonly reads: number[];
@@ -41,7 +38,6 @@ interface List {
 interface Own {
   /** The transaction's last read of the list, or null. */
   readonly read: readonly unknown[] | null;
-  /** Elements appended since that read. */
   readonly appended: unknown[];
 }
 
@@ -64,7 +60,6 @@ export class Lists {
     for (const list of this.lists.values()) this.noteDirtyUpdates(list);
   }
 
-  /** Finds committed appends that follow an element appended by a failed transaction. */
   private noteDirtyUpdates({ elements, longest }: List): void {
     let failed = NOBODY;
     for (const each of longest) {
@@ -188,7 +183,6 @@ export class Lists {
     }
   }
 
-  /** Adds the ww, wr and rw edges to `graph`. */
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
@@ -226,7 +220,6 @@ export class Lists {
     return element?.place === place && this.happened[element.by] ? element.by : NOBODY;
   }
 
-  /** Committed transactions with an append that was never read. */
   private unreadIn({ elements }: List): readonly number[] {
     const unread = new Set<number>();
     for (const { by, place } of elements.values()) {

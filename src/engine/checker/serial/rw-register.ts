@@ -15,7 +15,6 @@ const NOBODY = -1;
 
 interface Version {
   readonly by: number;
-  /** True if this is its transaction's last write to the register. */
   isLast: boolean;
   /** True if the same value was written again, which makes its writer ambiguous. */
   isTwice: boolean;
@@ -188,7 +187,6 @@ export class RwRegisters {
     return [...overwriters];
   }
 
-  /** Index of the first of `writers` invoked at or after `moment` (binary search). */
   private firstAfter(writers: readonly number[], moment: number): number {
     let [low, high] = [0, writers.length];
     while (low < high) {

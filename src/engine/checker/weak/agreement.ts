@@ -7,11 +7,10 @@ import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
 import type { Verdict } from '../verdict.ts';
 
-/** Summary of the replicas' state at the end of a run. */
 export interface ReplicaConvergence {
   /**
-   * True if convergence is required: the run is over, nothing is cut, held, paused or down, and the replicas have
-   * had time to catch up.
+   * True if the replicas ought to have converged: the run is over, no link is cut, no message is held back, no
+   * node is paused or down, and there has been time to catch up.
    */
   readonly due: boolean;
   /** True if every live replica holds the newest version of every key, or a successor. */
@@ -63,7 +62,8 @@ export function convergenceOfReads(records: readonly OperationRecord[]): Converg
   const last = new Map<string, Map<number, number>>();
   records.forEach(({ service, client, op, outcome, seen, invokedIndex }, at) => {
     const key = `${service}/${op.key}`;
-    // This also skips updates, which begin before their own write completes.
+    // Skip reads that began before the key's last write completed. This also skips updates, which begin before
+    // their own write completes.
     if (!seen || outcome === 'failed' || invokedIndex < (written.get(key) ?? -Infinity)) return;
     const sessions = last.get(key) ?? new Map<number, number>();
     last.set(key, sessions.set(client, at));

@@ -1,7 +1,5 @@
-/** Graphs of ordering constraints, and the search for a short cycle that proves them unsatisfiable. */
 import type { EdgeWhy } from '../verdict.ts';
 
-/** `from` must come before `to`. */
 export interface OrderEdge {
   readonly from: number;
   readonly to: number;
@@ -10,20 +8,20 @@ export interface OrderEdge {
   readonly reader?: number;
   /** For an `overwrite` edge: the writer of the value that `from` read and `to` replaced. */
   readonly replaced?: number;
-  /** For an `overwrite` edge: it was inferred from a path `from` to `to` within the first `edges` edges. */
+  /**
+   * For an `overwrite` edge: the path it was inferred from. The path leads from `from` to `to` and uses only the
+   * first `edges` edges of the list.
+   */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
-/** All edges in order of derivation, and a cycle among them. */
 export interface EdgeCycle {
   readonly edges: readonly OrderEdge[];
   readonly cycle: readonly OrderEdge[];
 }
 
-/** Number of start nodes tried when looking for a shorter cycle. */
 const TRIES = 64;
 
-/** A directed graph with edges indexed by source node. */
 export class Graph {
   private readonly size: number;
   private readonly edges: readonly OrderEdge[];
@@ -90,7 +88,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // All the start nodes tried lie between cycles, not on one.
+  // None of the start nodes tried is on a cycle (they only connect cycles), so follow edges to a node that is.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

@@ -10,7 +10,6 @@ import type { Held, WeakModelTransaction } from './transactions.ts';
 /** Pseudo-transaction that wrote the initial values. */
 export const NOBODY = -1;
 
-/** A read of another transaction's write. */
 export interface ExternalRead {
   readonly by: number;
   readonly key: string;
@@ -32,7 +31,7 @@ export interface InvalidRead {
   readonly writer: number | null;
 }
 
-/** The transactions of one chain that write a given key, in order. */
+/** The transactions of one session (`chain`) that write a given key, in order. */
 export interface Writes {
   readonly chain: number;
   readonly by: number[];
@@ -58,15 +57,11 @@ export class SessionDependencies implements SessionChains {
   readonly before: Int32Array;
   /** For each transaction of unknown outcome, a reader that proves it happened. */
   readonly shownBy: Int32Array;
-  /** For each transaction, its reads of other transactions' writes, in order. */
   readonly reads: (readonly ExternalRead[])[] = [];
-  /** For each transaction, the keys it wrote. */
   readonly keys: ReadonlySet<string>[] = [];
   readonly writes = new Map<string, Writes[]>();
-  /** The session-order and reads-from edges. */
   readonly edges: readonly OrderEdge[];
   readonly flaws: InvalidRead[] = [];
-  /** Number of reads with an ambiguous writer. */
   undecided = 0;
   private readonly transactions: readonly WeakModelTransaction[];
   private readonly written = new Map<string, Map<Held, Written>>();
@@ -104,7 +99,7 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visible();
   }
 
-  /** The last writer of the key among the first `count` transactions of a chain, or NOBODY. */
+  /** The last writer of the key among the first `count` transactions of a session's chain, or NOBODY. */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;

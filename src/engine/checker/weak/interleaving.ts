@@ -25,7 +25,6 @@ export class Interleaving {
   private readonly after: Graph;
   /** For each operation, the number of its predecessors not yet placed. */
   private readonly waitsFor: Int32Array;
-  /** Number of placed operations in each chain. */
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
   /** Number of unplaced readers, by writer and key. A key's initial value has writer -1. */
@@ -91,12 +90,12 @@ export class Interleaving {
           this.place(next);
         }
       });
-      // Repeat until nothing changes: a placed read may unblock a write in an earlier chain.
+      // Repeat until nothing changes: placing a read may unblock a write in a session that this pass has already
+      // visited.
       if (this.placed.length === before) return writes.sort((a, b) => a - b);
     }
   }
 
-  /** True if all predecessors of `next` are placed and it overwrites no value that still has readers. */
   private fits(next: number): boolean {
     if (this.waitsFor[next]! > 0) return false;
     const { reads, keys } = this.dependencies;

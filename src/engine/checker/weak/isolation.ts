@@ -22,7 +22,6 @@ export type WeakIsolationLevel =
 /** Reports that transaction `seen` wrote the read's key and was visible to `read`. */
 type Force = (seen: number, read: ExternalRead) => void;
 
-/** The happens-before order: the transitive closure of session order and reads-from. */
 export function causality(dependencies: SessionDependencies): PartialOrder {
   return new PartialOrder(dependencies.size, dependencies, dependencies.edges);
 }
@@ -63,7 +62,10 @@ export function overwritten(
   return { from: seen, to: writer, why: 'overwrite', reader, rests };
 }
 
-/** Forces the read committed edges. Scans backwards; each key's next read suffices, as it forces the later ones. */
+/**
+ * Calls `force` for the edges that read committed requires. Scans the reads backwards; only each key's next read
+ * needs an edge, because the edges for later reads follow from it.
+ */
 function committed(
   { keys }: SessionDependencies,
   reads: readonly ExternalRead[],
@@ -103,7 +105,10 @@ function atomic(
   }
 }
 
-/** Forces the causal edges. Each chain's last visible writer suffices, as the others precede it. */
+/**
+ * Calls `force` for the edges that causal consistency requires. Only each session's last visible writer needs an
+ * edge, because the earlier ones precede it.
+ */
 function causal(
   dependencies: SessionDependencies,
   order: PartialOrder,
@@ -118,7 +123,6 @@ function causal(
   }
 }
 
-/** The keys present in both, iterating over the smaller collection. */
 function shared(set: ReadonlySet<string>, map: ReadonlyMap<string, unknown>): string[] {
   return set.size < map.size
     ? [...set].filter((key) => map.has(key))

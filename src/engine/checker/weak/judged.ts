@@ -1,4 +1,3 @@
-/** The verdict on a history under one consistency model. */
 import type { Verdict } from '../verdict.ts';
 import type { ModelProof } from './proof.ts';
 

@@ -27,27 +27,26 @@ export const WEAK_MODELS = [
 ] as const;
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
-/** Placement budget of the search for a sequential order. */
 const SEARCH_BUDGET = 1_000_000;
 /** Extra placements allowed in a quick first search, before inferring edges from the reads. */
 const QUICK_BUDGET = 1000;
-/** Placement budget for each attempt to shrink a proof. */
 const PROOF_BUDGET = 10_000;
 
-/** Maximum transactions x sessions in one part, to bound its vector clocks (4 bytes per entry). */
+/**
+ * Maximum transactions x sessions in one independent part of the history, to bound the memory of its vector clocks
+ * (4 bytes per entry).
+ */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
-/** An independent part of a history, with the precomputed data that all models share. */
 interface Part {
   readonly positions: readonly number[];
   readonly transactions: readonly WeakModelTransaction[];
   readonly dependencies: SessionDependencies;
-  /** The happens-before order; null if the part is too large to check. */
+  /** The happens-before order; null if this part of the history is too large to check. */
   readonly order: PartialOrder | null;
 }
 
 export class WeakModels {
-  /** Number of reads with an ambiguous writer. */
   private readonly undecided: number;
   private readonly transactions: readonly WeakModelTransaction[];
   private readonly parts: readonly Part[];
@@ -66,7 +65,6 @@ export class WeakModels {
     this.undecided = this.parts.reduce((sum, part) => sum + part.dependencies.undecided, 0);
   }
 
-  /** Proof for the first read that is invalid under every model, or null. */
   proofOfFlaw(): ModelProof | null {
     for (const { positions, dependencies } of this.parts) {
       const [flaw] = dependencies.flaws;
@@ -76,8 +74,8 @@ export class WeakModels {
   }
 
   /**
-   * Proves that operations of one part conflict in real time; null if no proof is found. Starts from `few` and
-   * adds, as needed, their writers and the readers that confirm operations of unknown outcome.
+   * Proves that some operations cannot be ordered in real time; null if no proof is found. Starts from `few` and
+   * adds, as needed, the writers they read from and the readers that confirm operations of unknown outcome.
    */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.
@@ -108,7 +106,8 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // The expected version itself came from an invalid read.
+    // No path shows that the read is stale, so the expected version itself came from an invalid read. Prove that
+    // instead.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };

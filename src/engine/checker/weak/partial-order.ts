@@ -26,7 +26,6 @@ export class PartialOrder {
     for (const from of order) graph.each(from, (to) => this.join(to, from));
   }
 
-  /** Number of members of `chain` that precede `by`. */
   known(by: number, chain: number): number {
     return this.clocks[by * this.width + chain]!;
   }

@@ -4,7 +4,6 @@
  */
 import type { WeakModelTransaction } from './transactions.ts';
 
-/** The transaction indices of each independent part, in order. */
 export function independentPartsOf(transactions: readonly WeakModelTransaction[]): number[][] {
   const parent = new Map<number | string, number | string>();
   const root = (of: number | string): number | string => {

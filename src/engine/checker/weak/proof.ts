@@ -16,7 +16,6 @@ export interface ModelProof {
   /** `cycle`: an ordering cycle. `search`: an exhaustive search failed. Otherwise, the kind of invalid read. */
   readonly kind: 'cycle' | 'search' | InvalidRead['kind'];
   readonly operations: readonly number[];
-  /** The operation whose result conflicts with the rest. */
   readonly blame: number;
   /** The edges of the cycle, in order. Node -1 is the initial state. */
   readonly cycle: readonly OrderEdge[];
@@ -30,7 +29,6 @@ export interface ModelProof {
  */
 const SHRINK_BUDGET = 1_000_000;
 
-/** Builds the proof for an invalid read. */
 export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
   const operations = writer === null || writer === by ? [by] : [by, writer].toSorted(ascending);
   return { kind, operations, blame: by, cycle: [], support: [] };
@@ -43,7 +41,8 @@ export function proofOf(
 ): ModelProof {
   let members = membersOf(transactions, contradiction);
   let found: EdgeCycle | null = null;
-  // Drop large spans first, starting from the end, because early transactions explain best.
+  // Try dropping large spans of transactions first. Start from the end, because early transactions make the
+  // clearest proof.
   let work = 0;
   for (let span = members.length >> 1; span > 0; span >>= 1) {
     for (let end = members.length; end > 0 && work < SHRINK_BUDGET; end -= span) {
@@ -154,7 +153,6 @@ function unfolded(
   return { cycle, support: without(needed, cycle) };
 }
 
-/** The distinct edges that are not part of `cycle`. */
 function without(edges: Iterable<OrderEdge>, cycle: readonly OrderEdge[]): readonly OrderEdge[] {
   const name = ({ from, to, why }: OrderEdge): string => `${from} ${to} ${why}`;
   const left = new Map([...edges].map((edge) => [name(edge), edge]));

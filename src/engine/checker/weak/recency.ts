@@ -1,4 +1,3 @@
-/** Checks bounded staleness (as measured by staleness.ts) and counts concurrent operations. */
 import type { HistoryEvent, OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
@@ -13,10 +12,8 @@ export interface Bounds {
 }
 
 export interface Recency {
-  /** Number of reads measured, and their maximum staleness. */
   readonly reads: number;
   readonly worst: Staleness;
-  /** The first read that exceeds the bounds, or null. */
   readonly first: OperationId | null;
 }
 
@@ -70,7 +67,6 @@ export function proofOfLag(records: readonly OperationRecord[], read: number): M
   };
 }
 
-/** Counts pairs of overlapping operations on the same key of which at least one is a write. */
 export function concurrentPairs(records: readonly OperationRecord[]): number {
   const open = new Map<string, { readonly end: number; readonly writes: boolean }[]>();
   let pairs = 0;

@@ -1,4 +1,3 @@
-/** Checks transactions for read committed, read atomic and causal consistency (see isolation.ts). */
 import type { ModelVerdict } from './judged.ts';
 import { WeakModels } from './models.ts';
 import type { WeakModelTransaction } from './transactions.ts';

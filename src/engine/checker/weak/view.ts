@@ -1,19 +1,18 @@
 /**
- * A shared partial order plus the few edges that one session adds. Each added edge has its own vector clock, so
- * the shared order is never recomputed.
+ * A partial order shared by all sessions, plus the few edges that one session adds. Each added edge has its own
+ * vector clock, so the shared order is never recomputed.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
   readonly edge: OrderEdge;
-  /** For each chain, how many members precede `edge.to` through this edge. */
+  /** Vector clock of the edge: for each session's chain, how many transactions precede `edge.to` through this edge. */
   readonly clock: Int32Array;
 }
 
 export class SessionView {
   readonly edges: OrderEdge[] = [];
-  /** True once the edges contain a cycle. */
   broken = false;
   private readonly shared: PartialOrder;
   private readonly chains: SessionChains;
@@ -34,13 +33,12 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Records an impossible edge (one into the initial state) and marks the view as broken. */
+  /** Records an impossible edge (one into the initial state) and marks this session as having no valid order. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;
   }
 
-  /** The vector clock of `by`, including the added edges. */
   clockOf(by: number): Int32Array {
     const clock = this.shared.clockOf(by).slice();
     for (const each of this.added) if (this.reaches(each, by)) join(clock, each.clock);
@@ -73,7 +71,6 @@ export class SessionView {
   }
 }
 
-/** Raises `clock` to the element-wise maximum with `other`. Returns true if it changed. */
 function join(clock: Int32Array, other: Int32Array): boolean {
   let more = false;
   for (let i = 0; i < clock.length; i++) {

@@ -53,7 +53,6 @@ export function contradictionOfViews(
   return null;
 }
 
-/** The ordering constraints common to all sessions. */
 interface Shared {
   readonly order: PartialOrder;
   readonly edges: readonly OrderEdge[];
@@ -70,7 +69,6 @@ function pipelined(dependencies: SessionDependencies): Shared {
   return { order: new PartialOrder(size, dependencies, edges), edges };
 }
 
-/** All reads of a session up to and including transaction `last`. */
 function readsUntil({ before, reads }: SessionDependencies, last: number): readonly ExternalRead[] {
   const found: ExternalRead[] = [];
   for (let by = last; by !== NOBODY; by = before[by]!) found.push(...reads[by]!);
@@ -148,7 +146,7 @@ function foremost(
   return some.filter((each) => !precedes(first, each));
 }
 
-/** The first of a chain's writers that follows `writer`. */
+/** Among one session's writers of a key, the first that comes after `writer` in `order`. */
 function nextWriter(
   { by: writers }: Writes,
   writer: number,

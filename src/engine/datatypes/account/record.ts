@@ -31,7 +31,6 @@ const contentOf = (account: Account): Content => ({
 const postingOf = ({ postings }: Account, id: OperationId): Posting | undefined =>
   postings.find((posting) => posting.id === id);
 
-/** Adds a posting, replacing any with the same id, and updates the balance. */
 function post(account: Account, posting: Posting): Account {
   const was = postingOf(account, posting.id);
   const counts = (one: Posting | undefined): number =>
@@ -60,7 +59,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // Settling a posting that is not held changes nothing. An undo that arrives early is recorded.
+    // Settling changes nothing unless the posting is held. An undo is recorded even if its posting has not arrived
+    // yet.
     if (isSettled && posting?.fate !== 'held') return seen;
     const { amount = 0 } = posting ?? {};
     return contentOf(
@@ -112,7 +112,8 @@ export const account: Kind = {
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   told: resultOf,
-  // Settle and undo are never declined, because the bank has already committed to them.
+  // An overloaded bank may decline a new posting, but never a settle or undo, because it has already committed to
+  // those.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };

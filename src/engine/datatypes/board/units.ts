@@ -1,3 +1,2 @@
-/** Display units for numeric values that are not money. */
-export const UNITS = ['minutes', 'platform', 'likes', 'seats'] as const;
-export type ValueUnit = (typeof UNITS)[number];
+export const VALUE_UNITS = ['minutes', 'platform', 'likes', 'seats'] as const;
+export type ValueUnit = (typeof VALUE_UNITS)[number];

@@ -1,6 +1,6 @@
 /**
- * A counter for likes, stars or stock. A replica never takes more than it sees, but concurrent decrements can
- * drive the total below zero.
+ * A counter for likes, stars or stock. A replica never subtracts more than the value it sees, but concurrent
+ * decrements can drive the total below zero.
  */
 import type { Content, Json } from '../../model.ts';
 import type { RequestedChange, Kind } from '../record.ts';
@@ -27,8 +27,11 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** How far the value is below the minimum possible, for any outcome of the unanswered changes. */
-export function missing(
+/**
+ * Amount provably lost: how far the counter is below the lowest value it could have, whether or not the unanswered
+ * changes took effect.
+ */
+export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],
   first: Content,
@@ -52,6 +55,6 @@ export const counter: Kind = {
     return contentOf({ ...state, ...add(state, replica, amount) });
   },
   join: joinedBy(join),
-  missing,
+  missing: missingFromCounter,
   mistakes: { 'adds-when-merging': { join: joinedBy(summed) } },
 };

@@ -2,9 +2,10 @@
  * A bounded counter without transfers (Balegas et al. 2015): the stock is split up front and each replica sells
  * only its own share. Nothing is oversold, but one replica may refuse while another has stock.
  *
- * After a mode switch no replica knows the true remainder, so each records a snapshot of what it knew:
- * - replicas that sell independently split the remainder only once they have all the snapshots;
- * - a majority sells the remainder minus the shares of replicas whose snapshots it lacks.
+ * After a switch of consistency mode no replica knows how much stock is left, so each records a snapshot of its
+ * counter:
+ * - replicas that now sell independently split the remaining stock only once they have all the snapshots;
+ * - a replicated log sells the remaining stock minus the shares of replicas whose snapshots it lacks.
  *
  * The cost: while a replica stays partitioned across a switch to independent selling, no replica can sell.
  */
@@ -18,7 +19,7 @@ import type { CounterState } from './record.ts';
 import { EMPTY, join, netOf, total } from './state.ts';
 import type { PnCounter } from './state.ts';
 
-/** The merged snapshots that replicas took at a mode switch, as far as they have been received. */
+/** The snapshots of the counter that replicas took at a switch of consistency mode, merged as they are received. */
 interface SwitchSnapshots extends PnCounter {
   readonly since: ModeSwitchContext['since'];
   readonly copies: number;
@@ -38,7 +39,7 @@ const sharedOf = (content: Content): Shared => counterStateOf(content);
 
 const isWhole = ({ of, copies }: SwitchSnapshots): boolean => of.length === copies;
 
-/** The amount that a replica may take without coordination. */
+/** The stock that a replica may sell without coordination. */
 function partOf(state: Shared, replica: ReplicaId, copies: number): number {
   const { from, versions, gifts } = state;
   if (versions && !isWhole(versions)) return 0;
@@ -49,12 +50,16 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
   return part + gain + netOf(state, replica) - netOf(then, replica);
 }
 
-/** The amount that a replicated log may take: all but the shares of replicas with no snapshot. */
+/**
+ * The stock that a replicated log may sell: what remains, minus the shares of replicas whose snapshot from the
+ * mode switch has not arrived.
+ */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Another replica may have received all the snapshots and be selling its share.
+  // The stock was never split here, but another replica may have received all the snapshots and be selling its
+  // share, so sell nothing.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
@@ -104,7 +109,10 @@ export const shares: Kind = {
   move: (content, moving) => contentOf(withSnapshot(sharedOf(content), moving)),
 };
 
-/** Transfers rights to each reachable replica with fewer. If all agree on the state, one round evens them out. */
+/**
+ * Gives some of this replica's spending rights to each reachable replica that has fewer. If all replicas agree on
+ * the state, one round evens the rights out.
+ */
 function levelled(content: Content, { replica, copies, heard }: ReachablePeers): Content | null {
   const state = sharedOf(content);
   const own = partOf(state, replica, copies);
@@ -120,5 +128,8 @@ function levelled(content: Content, { replica, copies, heard }: ReachablePeers):
   return contentOf(after);
 }
 
-/** A bounded counter with transfers: unspent rights flow to reachable replicas that spend theirs. */
+/**
+ * A bounded counter with transfers: replicas pass unused spending rights to reachable replicas that have spent
+ * theirs.
+ */
 export const rights: Kind = { ...shares, tend: levelled };

@@ -7,7 +7,7 @@ import { greater, sums } from '../record.ts';
 import type { Counts } from '../record.ts';
 
 export interface RightsTransfers {
-  /** Start time of the allocation these transfers belong to (0 for the first). Older transfers are void. */
+  /** When the stock was last split into shares (0 for the initial split). Transfers from before that are void. */
   readonly since: Micros;
   /** Total transferred, by (giver, receiver) pair. */
   readonly given: Counts;

@@ -1,29 +1,35 @@
 /**
- * Executes a flow's table. A key holds each payment that one customer asked for, and the stage that it is in.
- * The key is named like the customer's account: the service that keeps it, a colon, a name.
+ * Executes a multi-step payment from its state machine (`FlowTable`). Each key holds one customer's payments and
+ * the stage of each, and is named like the customer's account: `service:name`.
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
 import { bankOf, actionFieldsOf, sizeLimit, stepId } from '../record.ts';
 import type { Call, Kind } from '../record.ts';
 import type { FlowCall, FlowTable } from './table.ts';
-import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI } from './tables.ts';
+import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI_FLOW } from './tables.ts';
 
-/** Replies carry it into the trace hash, so its fields keep their order. */
+/** Do not reorder the fields: payments appear in replies, which feed the run's trace hash. */
 export interface Payment<Stage extends string = string> {
   readonly id: OperationId;
   readonly to?: Key;
   readonly amount: number;
   readonly stage: Stage;
-  /** Positions of the calls of this stage that have succeeded. */
+  /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /** Under `failover`: a call has timed out, so new ones begin at another replica. */
+  /**
+   * Set once a call has timed out, if the state machine has `failover` on. Later calls then start at another
+   * replica.
+   */
   readonly late?: true;
-  /** A debit was declined: the payer has too little, whatever remains to be undone. */
+  /**
+   * Set if a debit was declined for insufficient funds. That is then the payment's result, even while other steps
+   * remain to be undone.
+   */
   readonly short?: true;
 }
 
-/** Each is kept, so that one that is asked for again is not made again. */
+/** Maximum payments per key. None is ever deleted, so that a repeated request is not paid twice. */
 const MOST = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
@@ -33,7 +39,6 @@ export const paymentsOf = <Stage extends string>({ is }: Content): readonly Paym
 const paymentIn = (content: Content, id: OperationId): Payment | undefined =>
   paymentsOf(content).find((payment) => payment.id === id);
 
-/** Where a call of a payment from `payer` to `payee` goes. */
 export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, payee = payer) {
   const key = fixed ?? (party === 'payee' ? payee : payer);
   return { service: service ?? bankOf(key), key };
@@ -42,7 +47,7 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** The stage that a payment enters in place of `next` if the limit on the amount at risk forbids that one. */
+/** Returns `next`, or the `onExceeded` stage if entering `next` would exceed the limit on the amount at risk. */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -56,7 +61,7 @@ const contentOf = (table: FlowTable, payments: readonly Payment[]): Content => (
   is: payments as unknown as Json,
 });
 
-/** Positions of the calls that a payment waits for. */
+/** Indices of the calls that a payment is still waiting for. */
 function openSteps({ calls, stages }: FlowTable, { stage, done }: Payment): readonly number[] {
   const steps = stages[stage]!.call?.map((call) => Object.keys(calls).indexOf(call)) ?? [];
   return steps.filter((step) => !done?.includes(step));
@@ -79,7 +84,6 @@ function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step
   };
 }
 
-/** A payment after the result of one of its open calls. */
 function advanced(
   table: FlowTable,
   payment: Payment,
@@ -112,7 +116,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // A late result changes no payment. For transfers it is a new version, as in the traces of old runs.
+  // Ignore the result of a call that the payment no longer waits for. For `pay-to` requests, still return new
+  // content, so that saved runs keep their trace hashes.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -129,7 +134,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return returned(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // Remembered, so that the payment is not begun if it arrives later.
+    // Record the cancellation, so that the payment does not start if it arrives later.
     const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
     return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
   }
@@ -147,7 +152,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   return contentOf(table, [...payments, payment]);
 }
 
-/** What only a flow has whose requests name a payee. */
+/** Extra behaviour for multi-step payments whose requests name a payee (`pay-to`). */
 const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   acts: [
     {
@@ -161,7 +166,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // What undoes or commits a call goes where that call went.
+    // An undo or commit goes to the same service as the call it refers to.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );
@@ -203,7 +208,7 @@ const switchKind = (name: string, table: FlowTable): Kind => ({
   mistakes: { 'gives-back-on-silence': flowKind(name, HASTY) },
 });
 
-export const payments = switchKind('payments', UPI);
+export const payments = switchKind('payments', UPI_FLOW);
 export const saga = switchKind('saga', SAGA);
 export const twoPhase = flowKind('two-phase', TWO_PHASE);
 export const orders = flowKind('orders', ORDERS);
@@ -216,7 +221,10 @@ export const terminal: Kind = {
       : {},
 };
 
-/** Does nothing by itself: the scenario gives its table. */
+/**
+ * Placeholder data type for multi-step payments. It does nothing until the scenario supplies their state machine
+ * (`FlowTable`).
+ */
 export const flow: Kind = {
   name: 'flow',
   initial: (data) => ({ data }),

@@ -1,4 +1,7 @@
-/** A flow as a scenario writes it: a state machine whose stages call other services. README.md explains each field. */
+/**
+ * Scenario format of a multi-step payment ("flow"): a state machine whose stages call other services. README.md
+ * explains each field.
+ */
 import type { Key, Micros } from '../../model.ts';
 
 export interface FlowCall {

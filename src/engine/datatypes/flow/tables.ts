@@ -1,14 +1,20 @@
-/** The flows that have a name. Calls keep their order: their positions are in the ids of old runs. */
+/**
+ * State machines of the built-in multi-step payments. Do not reorder their calls: the indices are part of
+ * operation ids in saved runs.
+ */
 import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * A phone has its answer within 15 s (NPCI circular, April 2025); 6 s for each bank is our division. No call
- * is retried before its timeout.
+ * UPI replies within 15 s (NPCI circular, April 2025); 6 s per bank is our assumption. The backoff exceeds the
+ * timeout, so the call is not retried.
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
-/** Stands for the banks' reconciliation, which may take until the next day. */
+/**
+ * Retries until the bank answers. This models the banks' reconciliation, which in reality may take until the next
+ * day.
+ */
 const UNTIL_ANSWERED = { backoff: seconds(5, 10, 20, 40, 60) };
 
 const debit: FlowCall = { act: 'take' };
@@ -21,14 +27,14 @@ const ENDS = {
   paid: { reply: 'ok' },
   returned: { reply: 'returned' },
   refused: { reply: 'insufficient' },
-  // Nothing was taken: the payer's bank was overloaded, or the phone cancelled it first.
+  // Nothing was debited: the payer's bank was overloaded, or the client cancelled the payment first.
   dropped: { reply: 'returned' },
 } as const;
 
 const crediting: FlowStage = { call: ['credit'], onOk: 'paid', onDeclined: 'returning' };
 
 /** Debit, then credit. After a timeout a debit is undone, and a credit is retried until it is answered. */
-export const UPI = {
+export const UPI_FLOW = {
   ...TRANSFER,
   calls: { debit, credit, refund },
   start: 'taking',
@@ -48,21 +54,24 @@ export const UPI = {
   },
 } satisfies FlowTable;
 
-/** A saga (Garcia-Molina and Salem 1987): a credit that timed out is cancelled first, and then refunded. */
+/**
+ * A saga (Garcia-Molina and Salem 1987): if the credit times out, it is cancelled first, and then the debit is
+ * refunded.
+ */
 export const SAGA = {
-  ...UPI,
-  calls: { ...UPI.calls, cancel },
+  ...UPI_FLOW,
+  calls: { ...UPI_FLOW.calls, cancel },
   stages: {
-    ...UPI.stages,
-    giving: { ...UPI.stages.giving, onTimeout: 'cancelling' },
+    ...UPI_FLOW.stages,
+    giving: { ...UPI_FLOW.stages.giving, onTimeout: 'cancelling' },
     cancelling: { call: ['cancel'], ...UNTIL_ANSWERED, onOk: 'returning' },
   },
 } satisfies FlowTable;
 
-/** A bug: refunds after a timeout and cancels nothing, so a payee whose reply was lost has the money, too. */
+/** Injected bug: refunds after a timeout without cancelling the credit, so a lost reply creates money. */
 export const HASTY: FlowTable = {
   ...SAGA,
-  stages: { ...SAGA.stages, giving: { ...UPI.stages.giving, onTimeout: 'returning' } },
+  stages: { ...SAGA.stages, giving: { ...UPI_FLOW.stages.giving, onTimeout: 'returning' } },
 };
 
 /** Two-phase commit (Gray 1978): both banks prepare before either commits, and then wait for the decision. */
@@ -86,17 +95,16 @@ export const TWO_PHASE = {
       onTimeout: 'freeing',
     },
     settling: { call: ['commit-debit', 'commit-credit'], ...UNTIL_ANSWERED, onOk: 'paid' },
-    // The abort is decided, whenever the banks hear of it.
+    // The abort is final, so the client gets its reply before the banks confirm.
     freeing: { call: ['refund', 'cancel'], ...UNTIL_ANSWERED, reply: 'returned', onOk: 'returned' },
     ...ENDS,
   },
 } satisfies FlowTable;
 
-/** The stages of a payment at a switch between banks. */
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** Rupees of one offline sale; with 2,000 in all, the RBI's limits for offline payments (August 2023). */
+/** Maximum rupees per offline sale. This and the total of 2,000 are the RBI's offline limits (August 2023). */
 export const FLOOR_LIMIT = 500;
 
 /** Store and forward: a card terminal approves small sales offline. What the issuer declines later is the shop's loss. */

@@ -70,7 +70,6 @@ const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
   return typeof taken === 'number' && taken <= balanceOf(ledger) ? adding(-taken) : null;
 };
 
-/** Builds the `limited` callback, which explains a refusal, for a ledger whose own limit is `bound`. */
 const limitedBy =
   (bound: Limited | null): NonNullable<Kind['limited']> =>
   (seen, request) => {
@@ -144,10 +143,11 @@ export const ledgerWith = (rights: Kind): Kind => ({
   join,
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
-  // Limits apply only if replicas merge instead of overwriting.
+  // The spending limit applies only if replicas merge their ledgers instead of overwriting them.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Neither limit accounts for a flow's debits, so a limited ledger does not serve flows.
+    // Neither kind of limit counts debits made by multi-step payments, so a ledger with a limit accepts no calls
+    // from them.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

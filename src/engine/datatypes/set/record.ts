@@ -1,4 +1,3 @@
-/** The set data type: a shared list in which each item appears once, whoever added it. */
 import { SECOND } from '../../model.ts';
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf, sizeLimit } from '../record.ts';
@@ -8,7 +7,6 @@ import { siblings } from './siblings.ts';
 import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
 import type { OrSet } from './state.ts';
 
-/** Maximum number of items. */
 const MOST = 500;
 
 const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
@@ -34,7 +32,7 @@ const changedBy =
     return contentOf(remove(state, String(removed['item']), shown));
   };
 
-/** Injected bug: tags come from the clock, so two adds within one second share a tag. */
+/** Injected bug: the OR-set's unique tags come from the clock, so two adds within one second share a tag. */
 const byClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag => [
   replica,
   Math.floor(now / SECOND),

@@ -1,4 +1,3 @@
-/** Computes which items a set must contain, given the clients' requests. */
 import type { Micros } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
 import type { RequestedChange } from '../record.ts';

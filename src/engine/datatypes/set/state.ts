@@ -54,7 +54,6 @@ export function join(a: OrSet, b: OrSet): OrSet {
 
 export const listed = ({ items }: OrSet): string[] => items.map(([name]) => name);
 
-/** The next unused tag for `replica`. */
 export const nextTag = ({ heard }: OrSet, replica: ReplicaId): ChangeTag => [
   replica,
   countOf(heard, replica) + 1,

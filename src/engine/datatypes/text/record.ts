@@ -1,4 +1,3 @@
-/** The collaborative text data type. Each writer's position is unaffected by others' edits. */
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf, sizeLimit } from '../record.ts';
 import type { RequestedChange, ChangeContext, Kind, ChangeTag } from '../record.ts';
@@ -15,7 +14,7 @@ const MOST = 500;
 /** Matches a character with its combining marks and joiners, by simple rules that all browsers agree on. */
 const GRAPHEME = /.(?:\p{M}|\u200d.?)*/gsu;
 
-const graphemesIn = (text: string): readonly string[] => text.match(GRAPHEME) ?? [];
+const graphemesIn = (textKind: string): readonly string[] => textKind.match(GRAPHEME) ?? [];
 
 const lettersIn = ({ is }: Content): TextCharacters =>
   (is as unknown as TextCharacters | undefined) ?? [];
@@ -26,26 +25,29 @@ const contentOf = (letters: TextCharacters): Content => ({
 
 function written(
   state: TextCharacters,
-  text: string,
+  textKind: string,
   after: ChangeTag | null,
   at: ChangeContext,
 ): Content | null {
-  const graphemes = graphemesIn(text);
+  const graphemes = graphemesIn(textKind);
   if (state.length + graphemes.length > MOST) return null;
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts occurrences of `text` in tag order, in which each insert is contiguous. */
-const timesWritten = (letters: TextCharacters, text: string): number =>
+/**
+ * Counts occurrences of `text` among the characters sorted by id (`tag`), an order in which each insert is
+ * contiguous.
+ */
+const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
     .join('')
-    .split(text).length - 1;
+    .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing; tombstones count as present. Takes the greater of a
- * per-character and a per-insert count, since each can miss losses: "no" has the characters of a lost "on", and
- * one insert can be a substring of another.
+ * Counts acknowledged characters that are missing; tombstones count as present. Counts both by character and by
+ * whole insert and takes the greater, since each can miss a loss: the characters of "no" hide a lost "on", and a
+ * lost insert can be a substring of another.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -68,7 +70,7 @@ export function missing(content: Content, requests: readonly RequestedChange[]):
   return Math.max(lacking, gone);
 }
 
-export const text: Kind = {
+export const textKind: Kind = {
   name: 'text',
   acts: [
     {
@@ -85,7 +87,7 @@ export const text: Kind = {
         { name: 'count', is: 'count' },
       ],
     },
-    // Continues after the client's last character, or at the end if the client has not written yet.
+    // `write` inserts after the last character that this client wrote, or at the end if it has written none.
     { name: 'write', fields: [{ name: 'text', is: 'text' }] },
   ],
   initial: () => contentOf([]),

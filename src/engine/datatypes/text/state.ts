@@ -64,11 +64,9 @@ function read(letters: TextCharacters): TextCharacter[] {
 const seen = (letters: TextCharacters): TextCharacter[] =>
   read(letters).filter(({ gone }) => !gone);
 
-/** The tags of the visible characters, in reading order. */
 export const places = (letters: TextCharacters): readonly ChangeTag[] =>
   seen(letters).map(({ tag }) => tag);
 
-/** Filters `tags` to those present in `letters`. */
 export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): readonly ChangeTag[] =>
   tags.filter((tag) => indexOf(letters, tag) >= 0);
 
@@ -76,7 +74,6 @@ export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): read
 export const before = (letters: TextCharacters, at: number): ChangeTag | null =>
   places(letters).slice(0, at).at(-1) ?? null;
 
-/** The tag of the last character that `client` wrote, or null. */
 export const lastOf = (letters: TextCharacters, client: ClientId): ChangeTag | null =>
   letters
     .filter(({ by }) => by === client)
@@ -91,7 +88,6 @@ export const nextTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag 
 const sorted = (letters: TextCharacter[]): TextCharacter[] =>
   letters.sort((a, b) => byTag(a.tag, b.tag));
 
-/** The parent and side for a character inserted after `after`. */
 function placeAfter(
   letters: TextCharacters,
   after: ChangeTag | null,
@@ -129,7 +125,6 @@ export function remove(letters: TextCharacters, tags: readonly ChangeTag[]): Tex
   return letters.map((letter, at) => (gone.has(at) ? { ...letter, gone: true } : letter));
 }
 
-/** Merges two texts: the union of their characters, with removals from either side applied. */
 export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
   const joined: TextCharacter[] = [];
   let [i, j] = [0, 0];

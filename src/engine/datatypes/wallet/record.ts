@@ -12,5 +12,4 @@ export const wallet: Kind = {
   },
 };
 
-/** The default: every key is a wallet. */
 export const allWallets: KindOf = () => wallet;

@@ -1,4 +1,3 @@
-/** Helpers for writing the built-in lessons. Times are in milliseconds. */
 import { ms } from '../../scenario/common.ts';
 import type { Setting } from '../../scenario/types.ts';
 import type {
@@ -8,7 +7,7 @@ import type {
   LessonRun,
 } from '../types.ts';
 
-/** With this seed, BKC is the leader when a lesson begins. */
+/** With this seed, the replica at BKC (a Mumbai site) is the Raft leader when a lesson begins. */
 export const SEED = 7;
 /** Default lesson start time, by which a leader has been elected. */
 export const STARTS = ms(1000);

@@ -1,11 +1,10 @@
-/** Lessons on data other than money: likes, seats and train arrival times. */
 import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import { SEED, at, lessonRead, cut, heal } from './builders.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
-/** The fans stop before the heal, so that the replicas converge on an exact sum. */
+/** The clients that send likes stop before the partition heals, so that the replicas converge on an exact sum. */
 const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
   Array.from({ length: 20 }, (_, i) => ({
     path: `clients.fan-${city}-${i + 1}.workload.end`,

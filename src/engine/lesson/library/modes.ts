@@ -1,4 +1,3 @@
-/** Lessons on CP and AP during a partition, and on requests with an unknown outcome. */
 import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
@@ -201,7 +200,7 @@ export const pendingLesson: Lesson = {
   ],
 };
 
-/** The introduction as a lesson for an audience, with a bet before each turning point. */
+/** The guided intro as a lesson for an audience, who are asked to predict the outcome before each key event. */
 export const introLesson: Lesson = {
   version: 1,
   id: 'story',

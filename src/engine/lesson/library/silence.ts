@@ -1,4 +1,3 @@
-/** Lessons on indistinguishability: why a machine is silent, and the two worlds of the CAP proof. */
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
@@ -120,7 +119,7 @@ const twoCities: Scenario = {
     access: CITY_ACCESS,
     deadline: ms(1000),
     key: 'wallet',
-    // Place Ravi west of Delhi, or its value label would cover him on a small map.
+    // Place the client Ravi west of Delhi; otherwise the label with Delhi's value would cover him on a small map.
     ...(id === 'ravi' && { lon: 74.5, lat: 28.3 }),
   })),
   cuts: [],

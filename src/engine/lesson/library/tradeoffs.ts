@@ -1,4 +1,3 @@
-/** Lessons on the latency cost of consensus and the limits of quorums. */
 import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
@@ -20,7 +19,8 @@ const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const
 export const sunny: Lesson = {
   version: 1,
   id: 'sunny',
-  // Clients stop before the step ends, because followers learn of a commit after the leader.
+  // Clients stop before the lesson step ends, so that followers, which learn of commits after the leader, agree
+  // with it by then.
   run: inMumbai('ap', { path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }),
   starts: STARTS,
   steps: [

@@ -97,7 +97,6 @@ function treeWith(step: DynamoStep, peer: ReplicaId): MerkleTree {
   );
 }
 
-/** The versions stored here of keys that `peer` also owns. */
 function sharedWith({ state }: DynamoStep, peer: ReplicaId): readonly DynamoVersion[] {
   return [...state.store.values()].filter(({ key }) => isOwner(state, key, peer));
 }

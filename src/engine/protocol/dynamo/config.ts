@@ -38,7 +38,6 @@ const DEFAULTS = {
   darkAfter: Infinity,
 } as const satisfies Omit<DynamoConfig, 'members' | 'regions' | 'n'>;
 
-/** Applies the injected bug to CRDT data types that define an override for it. */
 function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): KindOf {
   if (bug === undefined) return kindOf;
   return (key) => {

@@ -24,7 +24,6 @@ const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??=
 
 type Reading = Extract<Coordination, { kind: 'reading' }>;
 
-/** Starts the read phase of a request, or refuses it before anything is sent. */
 export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
@@ -98,7 +97,7 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   }
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
-  // The result includes every responder's data, so the smallest age applies.
+  // The result merges every responder's data, so the smallest of their staleness bounds applies.
   const age = answers.reduce((least, answer) => Math.min(least, answer.age), Infinity);
   const isAwaited = config.readRepair === 'blocking' && config.bug !== 'repair-not-awaited';
   if (isAwaited) {
@@ -170,7 +169,7 @@ type Concluding = Pick<
   'request' | 'askedAt' | 'since' | 'newest' | 'age' | 'readFrom'
 >;
 
-/** Continues the operation after its read phase, or fails it if the data exceeds the staleness bound. */
+/** Continues the operation after its read phase, or fails it if the data read is older than the staleness limit. */
 function conclude(
   step: DynamoStep,
   { request, askedAt, since, newest, age: atFirst, readFrom }: Concluding,

@@ -47,8 +47,8 @@ export function startWrite(
   state.remembered.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // Persist before sending if staleness bounds are on (after a crash the replica must know its own writes), or for
-  // a CRDT, even on a non-owner (its next change claims to include this one).
+  // Persist locally before sending in two cases. With staleness bounds, the replica must know its own writes after
+  // a crash. For a CRDT, even on a non-owner, the replica's next change will claim to include this one.
   if (tracksStaleness(config) || merges(version)) apply(step, version);
   // Otherwise send before the local disk syncs, so that the disks work in parallel.
   for (const { replica, owner } of targets) {
@@ -75,7 +75,6 @@ function placedForWrite(
   return { targets, unplaced: [], live: targets.map(({ replica }) => replica) };
 }
 
-/** Stores a version locally, or as a hint if `owner` is another replica. */
 function take(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   if (owner === step.state.self) apply(step, version);
   else storeHint(step, owner, version);

@@ -36,7 +36,6 @@ function isServed(step: DynamoStep, { id, client }: Request): boolean {
   return true;
 }
 
-/** True if the client has its reply and the coordinator only waits for the remaining replicas. */
 const isAnswered = (coordination: Coordination): boolean =>
   coordination.kind !== 'repairing' && coordination.answered;
 

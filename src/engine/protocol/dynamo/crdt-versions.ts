@@ -21,14 +21,12 @@ export interface MergingVersion extends DynamoVersion {
 export const merges = (version: DynamoVersion): version is MergingVersion =>
   version.merged !== undefined;
 
-/** True if `a` includes a change that `b` does not. */
 export const hasMore = (a: MergingVersion, b: MergingVersion): boolean =>
   !dominates(b.merged, a.merged);
 
-/** Hashes a set of merged changes. Versions with the same changes have the same content. */
+/** Hashes the version vector of a CRDT's merged changes. Versions with the same changes have the same content. */
 export const mergeHashOf = (merged: VersionVector): number => hashIntegers(merged);
 
-/** Returns the join of two CRDT versions. */
 export function joinVersions(
   a: MergingVersion,
   b: MergingVersion,
@@ -48,8 +46,9 @@ export function joinVersions(
 }
 
 /**
- * Returns the version after `replica` changed `base` to `content`. The change is counted under `replica`, whoever
- * stamped it, because only a replica's own changes each include all its earlier ones.
+ * Returns the version after `replica` changed `base` to `content`. The version vector counts the change under
+ * `replica`, even if a client supplied the timestamp, because only a replica's changes each include all its
+ * earlier ones.
  */
 export function withLocalChange(
   base: MergingVersion,

@@ -1,7 +1,7 @@
 /**
- * Deduplicates retries: a replica remembers each client's newest writes that it made or held. A client retries
- * only its latest, so late older writes never evict newer ones. Simplification: a real store would restamp a
- * retry.
+ * Deduplicates retries: a replica remembers each client's newest writes that it coordinated or stored. A client
+ * retries only its latest write, so an older one that arrives late must not evict a newer one. Simplification: a
+ * real store would give a retry a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
@@ -11,9 +11,9 @@ const PER_CLIENT = 16;
 
 /** Recent writes per client. Optimized for `add`: every replica records every write, and retries are rare. */
 export class RecentWrites {
-  /** Each client's row number, in order of first appearance. */
+  /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();
-  /** Two entries per row: the highest id, and the number of writes added. */
+  /** Two entries per client's row: the highest write id, and the number of writes added. */
   private heads: number[] = [];
   /** One ring buffer of `PER_CLIENT` versions per row, in id order. */
   private versions: (DynamoVersion | undefined)[] = [];
@@ -51,7 +51,6 @@ export class RecentWrites {
     return row;
   }
 
-  /** Inserts a version that arrived out of id order. */
   private insert(row: number, version: DynamoVersion): void {
     const { id } = version.value;
     const known = this.listed(row);
@@ -62,7 +61,6 @@ export class RecentWrites {
     this.heads[2 * row + 1] = all.length;
   }
 
-  /** Returns a row's versions, oldest first. */
   private listed(row: number): DynamoVersion[] {
     const count = this.heads[2 * row + 1]!;
     const listed: DynamoVersion[] = [];

@@ -51,7 +51,7 @@ import {
 const NO_KEYS: readonly Key[] = [];
 const ABSENT: Value = { id: INITIAL, data: null };
 
-export const dynamo: Protocol<DynamoTypes> = {
+export const dynamoProtocol: Protocol<DynamoTypes> = {
   name: 'dynamo',
   agreesBy: 'versions',
 

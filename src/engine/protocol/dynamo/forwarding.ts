@@ -24,7 +24,7 @@ export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   return true;
 }
 
-/** Records a forwarded request. Returns a step whose reply goes back to the forwarding replica. */
+/** Records a forwarded request. Returns a copy of `step` that sends the reply back to the forwarding replica. */
 export function onPassOn(step: DynamoStep, from: ReplicaId, { id }: Request): DynamoStep {
   step.state.passedOnBy.set(id, from);
   return { ...step, out: withForwardedReplies(step.state, step.out) };

@@ -14,7 +14,6 @@ import type { DynamoStep, DynamoVersion } from './types.ts';
 /** Maximum hints per handoff message. Each acknowledgement triggers the next batch. */
 const BATCH = 64;
 
-/** Sends the oldest batch of hints stored for `owner`, if any. */
 export function sendHints(step: DynamoStep, owner: ReplicaId): void {
   const { state, config, out } = step;
   const versions = state.hints.list
@@ -51,8 +50,8 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
 
 /**
  * Stores a hint for an owner that missed a write, unless it has been down longer than the hint window (as in
- * Cassandra). Not used for sloppy-quorum fallbacks, whose hints count towards the write. Simplification: the
- * window restarts when this replica does.
+ * Cassandra). Sloppy-quorum fallbacks do not use this: their hints count as acknowledgements and are always
+ * stored. Simplification: the window starts over when this replica restarts.
  */
 export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   const { state, config, steady, out } = step;

@@ -14,7 +14,10 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
   latest: latest.map((byClient) => new Map(byClient)),
 });
 
-/** The id by which a hint is acknowledged. A CRDT uses its `mark`, so later merges stay pending. */
+/**
+ * The id by which a hint is acknowledged. For a CRDT it is the hash of its changes (`mark`), so a hint that has
+ * since merged more changes stays pending.
+ */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
 /** Finds the hint that this version would replace. There is one hint per key for a CRDT, else one per write. */
@@ -45,7 +48,6 @@ export function putHint(hints: HintStore, hint: Hint): void {
 const latestOf = ({ latest }: HintStore, owner: ReplicaId, client: ClientId): VersionId =>
   latest[owner]?.get(client) ?? -Infinity;
 
-/** Removes and returns `owner`'s hints with the given ids. */
 export function dropHints(
   hints: HintStore,
   owner: ReplicaId,

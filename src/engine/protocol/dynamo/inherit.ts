@@ -1,4 +1,3 @@
-/** Builds a replica's initial Dynamo journal when a service switches from Raft. */
 import { NO_HISTORY, advanceVector } from '../../causality/version-vector.ts';
 import type { HeldVersion, Micros, ReplicaId } from '../../model.ts';
 import { mergeHashOf } from './crdt-versions.ts';
@@ -6,7 +5,10 @@ import { ringUnder } from './placement.ts';
 import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
 
-/** Converts a version from the log. Log versions are totally ordered, so they use one extra vector entry. */
+/**
+ * Converts a version from the Raft log when a service switches to Dynamo. Log versions are totally ordered, so
+ * they all share one extra version vector entry.
+ */
 function versionOf(
   held: HeldVersion,
   { members, kindOf }: DynamoConfig,
@@ -27,8 +29,9 @@ function versionOf(
 }
 
 /**
- * Returns records for the versions that this replica owns, and hints for the rest. Data types with `move` also get
- * hints for all other owners, so that the switch's changes need not wait for anti-entropy.
+ * Builds a replica's journal on a switch to Dynamo: records for the versions that it owns, and hints for the rest.
+ * If a data type converts its content at the switch (`move`), all other owners get hints too, so that they need
+ * not wait for anti-entropy.
  */
 export function inherit(
   self: ReplicaId,

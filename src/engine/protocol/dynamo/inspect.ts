@@ -1,4 +1,3 @@
-/** The inspector's view of a Dynamo replica, as plain data of bounded size. */
 import { merkleTree, rootOf } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import type { Key, Micros, OperationId, ReplicaId, Value, VersionId } from '../../model.ts';
@@ -9,7 +8,6 @@ import type { PaxosState, Round } from './paxos/types.ts';
 import { isOwner } from './store.ts';
 import type { DynamoState } from './types.ts';
 
-/** Maximum number of keys, and of hints, that the inspector shows. */
 export const ROWS_SHOWN = 48;
 
 export interface InspectedVersion {
@@ -51,9 +49,7 @@ export interface DynamoInspection extends ReplicaInspection {
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];
-  /** The replicas that this one suspects are down. */
   readonly suspected: readonly ReplicaId[];
-  /** For each peer, the Merkle root over the keys that both replicas own. */
   readonly roots: readonly { readonly peer: ReplicaId; readonly root: number }[];
 }
 
@@ -117,7 +113,6 @@ function inspectPaxos(paxos: PaxosState): Pick<DynamoInspection, 'acceptors' | '
   return { acceptors, proposers };
 }
 
-/** The Merkle root over the keys shared with `peer`, as anti-entropy computes it. */
 function rootWith(
   state: DynamoState,
   versions: readonly InspectedVersion[],

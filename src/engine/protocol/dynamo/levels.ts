@@ -13,14 +13,12 @@ export interface RegionQuorum {
   readonly need: number;
   readonly of: number;
 }
-/** The quorums that an operation must all meet. */
 export type Requirement = readonly RegionQuorum[];
 
 export type RegionOf = (replica: ReplicaId) => string;
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 
-/** Returns what `level` requires, given the key's `owners` and the coordinator's region `local`. */
 export function requirement(
   level: ConsistencyLevel,
   owners: readonly ReplicaId[],

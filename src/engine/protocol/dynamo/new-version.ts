@@ -1,4 +1,3 @@
-/** Creates new versions at a coordinator: value, timestamp and version vector. */
 import type { Stamp } from '../../causality/stamp.ts';
 import { NO_HISTORY, advanceVector, joinVectors } from '../../causality/version-vector.ts';
 import type { ChangeContext, Limited } from '../../datatypes/record.ts';
@@ -73,8 +72,8 @@ export function mergingVersion(
   const { state, config } = step;
   const base = joinVersions(read, stored(state, config, key) as MergingVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
-  // Join what the client has seen, which may not have arrived here yet. `merged` need not list it, since it
-  // travels with this change.
+  // Merge in the content that the client has seen, which may not have reached this replica yet. The version vector
+  // need not list it, since it travels with this change.
   const { shown } = request;
   const known = shown ? joining!(base.value, shown) : base.value;
   const at = {
@@ -87,8 +86,9 @@ export function mergingVersion(
 }
 
 /**
- * Returns a timestamp that strictly increases per coordinator. Unless `bareClock` or client stamps are on, it also
- * exceeds every stamp held or read for the key, so the write wins despite clock skew.
+ * Returns a timestamp that strictly increases per coordinator. Unless raw clocks (`bareClock`) or client
+ * timestamps are configured, it also exceeds every timestamp held or read for the key, so the write wins despite
+ * clock skew.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

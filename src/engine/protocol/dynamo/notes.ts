@@ -1,4 +1,3 @@
-/** The recorded reasons for a Dynamo replica's steps: kinds and parameters, never display text. */
 import type { Key, OperationId, ReplicaId, VersionId } from '../../model.ts';
 import type { Ballot } from './paxos/ballot.ts';
 
@@ -109,7 +108,7 @@ export type DynamoNote =
   | { readonly kind: 'suspected'; readonly replica: ReplicaId }
   | { readonly kind: 'alive-again'; readonly replica: ReplicaId };
 
-/** All note kinds. Each must occur in a golden trace. */
+/** All kinds of event that Dynamo reports. Each must occur in a golden trace. */
 export const DYNAMO_NOTES = [
   'coordinated',
   'unavailable',

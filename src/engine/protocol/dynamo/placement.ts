@@ -15,7 +15,6 @@ import type { DynamoConfig, DynamoState, Placed, Placement, DynamoStep, Target }
 /** One ring shared by all replicas of a service, so that it stays in the CPU cache. */
 const rings = new WeakMap<DynamoConfig, Ring>();
 
-/** Returns the cached hash ring for a configuration. */
 export function ringUnder(config: DynamoConfig): Ring {
   const known = rings.get(config);
   if (known) return known;
@@ -38,7 +37,6 @@ export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoSta
   return [others.filter(isNear), others.filter((replica) => !isNear(replica))];
 }
 
-/** Assigns each of a key's owners to a live replica (itself or a fallback), in ring order. */
 export function placeReplicas(
   { owners, standIns }: PreferenceList,
   config: DynamoConfig,
@@ -57,7 +55,8 @@ export function placeReplicas(
 
 /** The replicas that an operation on `key` goes to, given which are believed alive. Cached. */
 export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
-  // A mode switch may keep the state but change the levels, so clear the cache.
+  // A mode switch may keep the replica's state but change its read and write levels, so clear the cached
+  // placements.
   if (state.placedUnder !== config) {
     state.placedUnder = config;
     state.placements = new Map();
@@ -96,7 +95,6 @@ function takeFallback(
   return healthy.splice(Math.max(0, near), 1)[0];
 }
 
-/** The quorums that `level` requires for a key, counted over all its owners, live or not. */
 function requiredBy(
   state: DynamoState,
   config: DynamoConfig,
@@ -109,7 +107,6 @@ function requiredBy(
   return requirement(level, counted, region, region(state.self));
 }
 
-/** The live replicas that a read or write phase is sent to: all, or just enough for its level. */
 export function sentTo(
   { live, required, enough }: Placement,
   config: DynamoConfig,

@@ -11,12 +11,10 @@ import { walkOf } from './ring.ts';
 import type { PreferenceList } from './ring.ts';
 import type { DynamoConfig } from './types.ts';
 
-/** Returns a key's owners and fallback replicas under this configuration. */
 export function walkUnder(config: DynamoConfig, key: Key): PreferenceList {
   return walkOf(ringUnder(config), key);
 }
 
-/** Whether `coordinator` can read and write once it knows that only the `isUp` replicas respond. */
 export function quorumAbilitiesOf(
   config: DynamoConfig,
   walk: PreferenceList,
@@ -34,9 +32,9 @@ const total = (required: Requirement): number => required.reduce((sum, { need })
 const isAnywhere = (required: Requirement): boolean =>
   required.some(({ region }) => region === null);
 
-/** The minimum number of replicas that a write quorum and a read quorum share. */
 export function fewestShared(write: Requirement, read: Requirement, copies: number): number {
-  // A quorum that is not tied to a region can avoid the other until it runs out of replicas.
+  // A quorum that is not tied to a region can avoid the other quorum's replicas until none are left, so the
+  // overlap is R + W - N.
   if (isAnywhere(write) || isAnywhere(read))
     return Math.max(0, total(write) + total(read) - copies);
   return write.reduce((sum, { region, need, of }) => {
@@ -45,7 +43,6 @@ export function fewestShared(write: Requirement, read: Requirement, copies: numb
   }, 0);
 }
 
-/** Returns a write quorum and a read quorum with the smallest possible overlap. */
 export function leastOverlap(
   write: Requirement,
   read: Requirement,

@@ -1,10 +1,8 @@
-/** Read repair: sends the newest version to replicas that returned an older one. */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { merges } from './crdt-versions.ts';
 import { apply, newestOf, supersedes } from './store.ts';
 import type { DynamoConfig, ReadAnswer, DynamoStep, DynamoVersion } from './types.ts';
 
-/** Returns the newest version among the replies, and the replicas that returned an older one. */
 export function findStaleReplicas(
   answers: readonly ReadAnswer[],
   config: DynamoConfig,

@@ -1,6 +1,6 @@
 /**
- * Once a second, a replica of an escrow CRDT transfers rights to live peers. Transfers are persisted before they
- * are sent, and anti-entropy repairs lost messages.
+ * Once a second, a replica of an escrow CRDT (bounded counter) transfers spending rights to live peers. Transfers
+ * are persisted before they are sent, and anti-entropy repairs lost messages.
  */
 import type { Micros } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';

@@ -1,8 +1,7 @@
-/** Dynamo's `ProtocolRecord`: its settings, how replicas are built, and how it switches mode. */
 import { newestOfEach } from '../../causality/stamp.ts';
 import type { ProtocolSetup, ProtocolRecord } from '../record.ts';
 import { ageHere, tracksStaleness } from './staleness-bounds.ts';
-import { dynamo as protocol } from './dynamo.ts';
+import { dynamoProtocol as protocol } from './dynamo.ts';
 import { inherit } from './inherit.ts';
 import { inspectDynamo } from './inspect.ts';
 import type { ConsistencyLevel } from './levels.ts';
@@ -38,7 +37,6 @@ function convergenceBound({
   return noticed + hints + compared;
 }
 
-/** The replicas that store a key: all of them, unless the ring selects a subset. */
 function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
   const { n, perRegion, coordinator } = setup.settings as DynamoScenarioSettings;
   const everywhere = n === undefined && perRegion === undefined && coordinator !== 'outside';

@@ -1,11 +1,9 @@
-/** Resolves a Dynamo service's configuration from its scenario settings and the defaults. */
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ProtocolSetup } from '../record.ts';
 import { dynamoConfig } from './config.ts';
 import type { DynamoConfig } from './types.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
-/** The replicas that coordinate requests but store no data. */
 export const outsideOf = ({
   settings,
   asked,
@@ -14,7 +12,7 @@ export const outsideOf = ({
 
 export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
   const { hosts, read, write, quorum, readRepair, initial, kindOf } = setup;
-  // `commitLogInterval` configures the disk, not the protocol.
+  // Leave out `commitLogInterval`, which configures the disk, not the protocol.
   const {
     commitLogInterval: _,
     coordinator,
@@ -37,7 +35,10 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
   });
 }
 
-/** Staleness bounds force `batch`: they would be wrong if a crash lost an acknowledged write. */
+/**
+ * Staleness bounds force a sync before each acknowledgement (`batch`), because they would be wrong if a crash lost
+ * an acknowledged write.
+ */
 function resolveCommitLog({
   age,
   darkAfter,

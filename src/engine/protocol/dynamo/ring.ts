@@ -14,10 +14,8 @@ interface Point {
   readonly replica: ReplicaId;
 }
 
-/** Replication by region: `copies` replicas of each key in every region. */
 export interface PerRegion {
   readonly copies: number;
-  /** The region of each replica, indexed by replica id. */
   readonly regions: readonly string[];
 }
 
@@ -55,7 +53,6 @@ export interface PreferenceList {
   readonly isOwner: readonly boolean[];
 }
 
-/** All replicas in ring order, starting from the key's hash. */
 export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
   const from = hashText32(key);
   const ahead = ring.points.filter(({ at }) => at >= from);

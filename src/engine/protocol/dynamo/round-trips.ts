@@ -9,7 +9,6 @@ import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from
 
 /** Longer than any real round trip. */
 const FAR: Micros = 1e15;
-/** The initial estimate for a peer that has not been heard from. */
 export const NOT_HEARD: PeerRoute = { sentAt: null, heardAt: 0, roundTrip: FAR, spread: FAR };
 
 export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
@@ -61,7 +60,10 @@ export function keepInOrder(state: DynamoState): void {
 const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
 const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/** True if no peer is clearly farther than one ranked the same or farther. */
+/**
+ * True if the ranking is still valid: no peer has a clearly longer round trip than a peer ranked equal to it or
+ * behind it.
+ */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {
@@ -72,7 +74,6 @@ function isInOrder({ ways, nearness }: DynamoState): boolean {
   return true;
 }
 
-/** Groups peers by round trip, nearest first. */
 function grouped({ peers, ways }: DynamoState): DynamoState['nearness'] {
   const roundTrips = new Set(peers.map((peer) => ways[peer]!.roundTrip));
   return [...roundTrips]

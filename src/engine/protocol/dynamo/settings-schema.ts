@@ -1,4 +1,3 @@
-/** The schema and validation of a scenario's Dynamo settings. */
 import * as v from 'valibot';
 import { fieldConflict } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
@@ -56,8 +55,8 @@ export interface DynamoScenarioSettings {
   /** Sync interval of a periodic commit log. */
   commitLogInterval?: Micros; // Default: 10 s, as in Cassandra.
   /**
-   * If true, replies state a bound on their staleness. Like `darkAfter`, this requires every host to store every
-   * key, and forces a sync before each acknowledgement.
+   * If true, replies state a bound on their staleness. This requires every host to store every key, and forces a
+   * sync before each acknowledgement, as `darkAfter` does too.
    */
   age?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
@@ -118,7 +117,6 @@ function checkAges({ settings, hosts }: ProtocolSetup, path: string): Validation
 const tooMany = (path: string, level: number, of: number): ValidationFailure =>
   refused('too-many-copies', path, { level, of });
 
-/** Checks that the replication factor and consistency levels fit the hosts that store data. */
 export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailure | null {
   const { n, perRegion } = setup.settings as DynamoScenarioSettings;
   const outside = outsideOf(setup);

@@ -10,7 +10,6 @@ import { repair } from './read-repair.ts';
 import { isOwner } from './store.ts';
 import type { Coordination, DynamoConfig, ReadTimes, DynamoStep } from './types.ts';
 
-/** Maximum number of recent reads in the percentile. */
 const RECENT = 1000;
 
 /** Initial read statistics. The speculation delay starts at half the read timeout, as in Cassandra. */
@@ -32,7 +31,6 @@ export function readIsAnswered(step: DynamoStep, operation: OperationId, since: 
   readTimes.count += 1;
 }
 
-/** Starts the timer after which the coordinator asks another replica. */
 export function armSpeculation(step: DynamoStep, operation: OperationId): void {
   const patience = speculationDelay(step);
   if (patience > 0) step.out.setTimer(`operation/${operation}/more`, patience, patience);

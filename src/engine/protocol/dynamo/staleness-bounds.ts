@@ -7,8 +7,8 @@
  * fresher; only drift can.
  *
  * This requires every replica to store every key (settings-schema.ts) and never to lose an acknowledged write
- * (resolve-config.ts). A version's creator always tracks its delivery: if that duty moved between two heartbeats,
- * neither replica would report it.
+ * (resolve-config.ts). The replica that created a version always tracks its delivery: if it passed that job on
+ * between two heartbeats, neither replica would report the version as undelivered.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -26,7 +26,6 @@ export const NEVER: Micros = -Infinity;
 export const tracksStaleness = ({ age, darkAfter }: DynamoConfig): boolean =>
   age || darkAfter < Infinity;
 
-/** Records that a version created here has yet to reach every peer. */
 export function trackUndelivered(
   { state, config, steady }: DynamoStep,
   version: DynamoVersion,
@@ -52,7 +51,6 @@ export function markDelivered(
   );
 }
 
-/** Records that `owner` has every version stored here. */
 export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void {
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }

@@ -1,4 +1,3 @@
-/** A replica's storage: its own versions under last-write-wins, and hints for others. Durable changes are journaled. */
 import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, dominates, joinVectors } from '../../causality/version-vector.ts';
 import { INITIAL, appended } from '../../model.ts';
@@ -22,7 +21,6 @@ export function isOwner(state: DynamoState, key: Key, replica: ReplicaId): boole
 
 const NO_CONTENT: Content = { data: null };
 
-/** The version of a key before any write. */
 export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
   const written = config.initial[key];
   const kind = config.kindOf(key);
@@ -42,7 +40,6 @@ export function supersedes(a: DynamoVersion, b: DynamoVersion, config: DynamoCon
   return order > 0;
 }
 
-/** Returns the last-write-wins winner, or for a CRDT the join of all versions. */
 export function newestOf(versions: readonly DynamoVersion[], config: DynamoConfig): DynamoVersion {
   return versions.reduce((best, version) => {
     if (merges(best) && merges(version)) return joinVersions(best, version, config);
@@ -85,7 +82,7 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
   }
   // A retry through another coordinator may carry the same id with a different timestamp.
   const sameId = current.value.id === version.value.id;
-  // Note a dropped concurrent version only the first time it is seen.
+  // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(kept.vector, dropped.vector)) {
     out.note({ kind: 'superseded', key, kept: kept.value.id, dropped: dropped.value.id });
   }
@@ -110,7 +107,6 @@ function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): Dynamo
   return dropped ? { ...version, stamp: FIRST_STAMP } : version;
 }
 
-/** Stores a version as a hint for an unreachable owner. */
 export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVersion): void {
   const { state, config, now, out } = step;
   const { members } = config;
@@ -133,7 +129,6 @@ export function addHint(state: DynamoState, hint: Hint): void {
   recordSeen(state, hint.version);
 }
 
-/** Deletes hints and returns those that existed. */
 export function removeHints(
   step: DynamoStep,
   owner: ReplicaId,
@@ -145,7 +140,6 @@ export function removeHints(
   return removed;
 }
 
-/** Replays one journal record at boot. */
 export function replay(state: DynamoState, record: DynamoRecord): void {
   switch (record.kind) {
     case 'applied':

@@ -1,4 +1,3 @@
-/** Dynamo's types: configuration, versions, messages, journal records and state. */
 import type { MerkleNode } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
@@ -68,9 +67,7 @@ export interface DynamoConfig {
   readonly stamp: 'coordinator' | 'client';
   /** If true, a coordinator stamps with its raw clock, as in Cassandra. */
   readonly bareClock: boolean;
-  /** Which replicas a read is sent to. */
   readonly readFanout: Fanout;
-  /** Which replicas a write is sent to. */
   readonly writeFanout: Fanout;
   /** Seed for random quorums, the same for all replicas of a run. */
   readonly salt: number;
@@ -89,7 +86,6 @@ export interface DynamoConfig {
   readonly age: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Infinity means no limit. */
   readonly darkAfter: Micros;
-  /** An injected bug. */
   readonly bug?: DynamoBug;
 }
 
@@ -121,7 +117,6 @@ export const DYNAMO_BUGS = [
 ] as const;
 export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
-/** An immutable version of a key, as replicas store and exchange it. */
 export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
   /** Causal history. LWW ignores it; it distinguishes a superseded write from a lost one. */
@@ -226,7 +221,6 @@ export interface ReadAnswer {
   readonly age: Micros;
 }
 
-/** A declined update and its reply, stored for retries. */
 export interface Declined {
   readonly id: OperationId;
   readonly reply: Reply;
@@ -238,7 +232,6 @@ export interface Target {
   readonly owner: ReplicaId;
 }
 
-/** The assignment of a key's owners to live replicas. */
 export interface Placed {
   /** Live replicas that receive the write, each for itself or for an unreachable owner. */
   readonly targets: readonly Target[];
@@ -321,10 +314,8 @@ export interface ReadTimes {
 
 export interface DynamoState {
   readonly self: ReplicaId;
-  /** All members except this replica. */
   readonly peers: readonly ReplicaId[];
   readonly ring: Ring;
-  /** The versions that this replica owns, by key. */
   readonly store: Map<Key, DynamoVersion>;
   /** By key: the join of the version vectors of everything this replica has held. */
   readonly contexts: Map<Key, VersionVector>;
@@ -345,7 +336,6 @@ export interface DynamoState {
   readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
-  /** The latest timestamp issued by this replica. */
   lastStamp: Micros;
   /** When each replica was last heard from, indexed by replica id. */
   readonly heardAt: Micros[];
@@ -356,7 +346,6 @@ export interface DynamoState {
   nearness: readonly (readonly ReplicaId[])[];
   /** Placement cache by key. Replaced when the suspected set or the proximity order changes. */
   placements: Map<Key, Placement>;
-  /** The configuration for which `placements` was computed. */
   placedUnder: DynamoConfig;
   readonly readTimes: ReadTimes;
   /** Number of anti-entropy rounds so far, which selects the next peer. */
@@ -374,7 +363,6 @@ export interface DynamoTypes {
   Note: DynamoNote;
 }
 
-/** The context shared by the handlers of one step. */
 export interface DynamoStep {
   readonly state: DynamoState;
   readonly config: DynamoConfig;

@@ -9,7 +9,8 @@ import type { DynamoScenarioSettings } from './settings-schema.ts';
 
 export const DYNAMO_UPSTREAM_DEFAULTS = [
   {
-    // Dynamo §6: "The common (N,R,W) configuration ... is (3,2,2)"; §4.6: across data centres.
+    // Dynamo §6: "The common (N,R,W) configuration ... is (3,2,2)". §4.6 spreads those replicas across data
+    // centres.
     id: 'copies',
     modes: ['ap'],
     whose: 'dynamo',
@@ -20,8 +21,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     },
   },
   {
-    // Keyspaces have no default; DataStax, "Data replication", advises three replicas per data centre. The user
-    // sets R and W in this mode.
+    // Cassandra has no default replication factor; DataStax ("Data replication") advises three replicas per data
+    // centre. The user sets R and W in this mode.
     id: 'copies',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -114,7 +115,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
   },
 ] as const satisfies readonly UpstreamDefault[];
 
-/** The usual replication factor. With fewer hosts, the factor stays as it was. */
+/** The usual replication factor of real deployments. A service with fewer hosts keeps its own. */
 const USUAL_REPLICATION = 3;
 
 /** Returns settings for three replicas per key, or null if the service's settings or levels forbid it. */

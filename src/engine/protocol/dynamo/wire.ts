@@ -1,4 +1,3 @@
-/** Metadata of Dynamo's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import { isPaxosMessage } from './paxos/types.ts';
 import { PAXOS_CLASSES, isStoredByReceiver, paxosVersionsIn, paxosWords } from './paxos/wire.ts';
@@ -64,7 +63,10 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
-/** The versions that a receiver may store. A read reply only informs the coordinator, so it has none. */
+/**
+ * The ids of the versions in a message that its receiver may store. A read reply only informs the coordinator, so
+ * it has none.
+ */
 export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
@@ -99,7 +101,7 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** Trace hash fast path for the kinds that make up nine messages in ten. */
+/** The numbers to hash into the trace, as a fast path for the message kinds that make up 90% of traffic. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

@@ -1,6 +1,6 @@
 /**
- * A calling leader's admission control: refuses requests that need a service whose breaker is open or whose rate
- * limit is used up.
+ * Admission control for a leader that calls other services: refuses requests that need a service whose circuit
+ * breaker is open or whose rate limit is used up.
  */
 import type { Call, Returned } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
@@ -29,7 +29,6 @@ interface Guards {
   readonly isUnderWay: (operation: OperationId) => boolean;
 }
 
-/** Stores the new breakers and emits a note for each of `services` whose state changed. */
 function setBreakers(
   admission: AdmissionState,
   breakers: Breakers,
@@ -66,7 +65,6 @@ export function admitOrRefuse(
   return null;
 }
 
-/** Updates a service's breaker after a call got a reply or timed out. */
 export function recordCallResult(
   admission: AdmissionState,
   { id, service }: Call,

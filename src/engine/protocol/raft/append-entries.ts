@@ -56,7 +56,6 @@ export function onAppendEntries(
   applyCommitted(state, context);
 }
 
-/** Becomes a follower after hearing from the leader of this or a newer term. */
 export function follow(
   state: RaftState,
   context: RaftContext,
@@ -71,7 +70,6 @@ export function follow(
   learnLeader(state, context, leader);
 }
 
-/** Keeps matching entries, truncates at the first conflict, and appends the new ones. */
 function storeEntries(
   state: RaftState,
   { config, extension, out }: RaftContext,

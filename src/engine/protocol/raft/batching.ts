@@ -1,13 +1,16 @@
 /**
  * Wraps Raft for a service that applies changes in periodic batches. The leader logs a batch at each multiple of
- * the interval on its clock. Without a leader, that batch is skipped.
+ * the interval on its clock. If there is no leader at that time, the batch is skipped.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/** Client index offset for batches, above those used for call results (see outbound-calls.ts). */
+/**
+ * Offset added to a client index to make operation ids for batch commands. It lies above the range used for call
+ * results (see outbound-calls.ts).
+ */
 const BATCHES = 4 * CALLERS;
 
 /** Builds a batch request. Its id derives from `first`, the oldest waiting change. */

@@ -43,15 +43,14 @@ export function recordedBreakerState(breakers: Breakers, service: string): Await
   return breaker.trial !== undefined ? 'half-open' : 'open';
 }
 
-/** A request awaiting admission, and the services that it needs. */
 export interface AdmissionRequest {
   readonly id: OperationId;
   readonly needs: readonly string[];
 }
 
 /**
- * Returns the updated breakers if the request is admitted, else null. `isUnderWay` is true while a trial may still
- * get a reply or time out; a trial that ends without calling the service frees its place.
+ * Returns the updated breakers if the request is admitted, else null. A half-open breaker admits one trial request
+ * at a time: `isUnderWay` tells whether the previous trial may still get a reply or time out.
  */
 export function admitThroughBreakers(
   breakers: Breakers,
@@ -80,7 +79,7 @@ export function closeBreaker(breakers: Breakers, service: string): Breakers {
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
-/** Records a timed-out call. Timeouts of earlier operations do not end the current trial. */
+/** Records a timed-out call. If the breaker is half-open, only a timeout of the trial request itself ends the trial. */
 export function recordBreakerTimeout(
   breakers: Breakers,
   service: string,

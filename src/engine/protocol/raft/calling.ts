@@ -32,7 +32,7 @@ interface CallingState extends RaftState, AdmissionState {
   // Clients waiting for an outcome. Leader only; cleared on stepping down.
   readonly waiting: Map<OperationId, PendingReply>;
   readonly errands: OutboundCalls;
-  /** The term in which this leader last scanned all keys for pending calls; 0 if not leading. */
+  /** The term in which this leader last scanned all keys for pending calls; 0 if this replica is not the leader. */
   calledIn: number;
 }
 
@@ -58,8 +58,8 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
 }
 
 /**
- * Returns the pending calls to `service` and its breaker state at monotonic time `now`. Null unless this is a
- * calling leader.
+ * Returns the pending calls to `service` and the state of its circuit breaker at monotonic time `now`. Null unless
+ * this replica is the leader of a service that makes calls.
  */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
@@ -70,7 +70,6 @@ export function awaitedBy(replica: object, service: string, now: Micros): Awaite
   return { calls, breaker: breakerStateOf(state.breakers, service, now) };
 }
 
-/** After each step, replies to finished operations and starts newly required calls. */
 function afterStep(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,

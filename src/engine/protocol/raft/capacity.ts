@@ -17,7 +17,6 @@ function withRequest(input: Input<RaftTypes>, request: Request): Input<RaftTypes
   return input.kind === 'deliver' ? { ...input, message: { kind: 'forward', request } } : input;
 }
 
-/** Wraps `raft` with a limit of `capacity` changes per second. */
 export function createLimitedRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,

@@ -12,7 +12,6 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 type Message<K extends RaftMessage['kind']> = Extract<RaftMessage, { kind: K }>;
 type RefusedWhy = Extract<RaftNote, { kind: 'refused-vote' }>['why'];
 
-/** On a leader, steps down for lack of a majority. Otherwise starts an election or pre-vote. */
 export function onElectionTimeout(state: RaftState, context: RaftContext): void {
   if (state.role.kind === 'leader') {
     stepDown(state, state.role, context, 'lost-majority');
@@ -75,7 +74,8 @@ function becomeCandidate(state: RaftState, context: RaftContext): void {
 function becomeLeader(state: RaftState, context: RaftContext, votes: ReadonlySet<ReplicaId>): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // Rounds are identified by this clock's time, which is arbitrary, so start all counters at `now`.
+  // Heartbeat rounds are identified by the leader's clock, which has an arbitrary origin, so start every round
+  // field at `now` rather than 0.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),
@@ -104,12 +104,11 @@ function becomeLeader(state: RaftState, context: RaftContext, votes: ReadonlySet
   advanceReads(state, lead, context);
 }
 
-/** Sends the leader's periodic heartbeats, which keep followers from timing out (§5.2). */
 export function onHeartbeatTimeout(state: RaftState, context: RaftContext): void {
   const { config, out } = context;
   if (state.role.kind !== 'leader') return;
   startRound(state, state.role, context);
-  // A sole voter is its own majority and confirms the round at once.
+  // A sole voter is its own majority, so its heartbeat round is confirmed at once.
   confirmRounds(state, state.role, context);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }
@@ -166,8 +165,8 @@ export function onRequestVoteReply(
 }
 
 /**
- * True if this replica leads or recently heard from a leader (dissertation 4.2.3). With leases, this holds even if
- * it no longer knows the leader.
+ * True if this replica is the leader or recently heard from one (dissertation 4.2.3). With leases, a recent
+ * contact counts even if the replica no longer knows who leads.
  */
 function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;

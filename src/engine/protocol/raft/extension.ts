@@ -1,4 +1,3 @@
-/** The optional parts of Raft: snapshots, membership changes and follower reads (see `Extension`). */
 import { answerOwnReads, onReadIndex } from './follower-reads.ts';
 import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
 import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';

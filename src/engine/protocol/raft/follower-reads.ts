@@ -6,13 +6,11 @@ import type { OperationId } from '../../model.ts';
 import { ownReply } from './roles.ts';
 import type { RaftContext, RaftState } from './state.ts';
 
-/** Records the read index that the leader has confirmed for a forwarded read. */
 export function onReadIndex(state: RaftState, id: OperationId, readIndex: number): void {
   const pending = state.forwarded.get(id);
   if (pending) state.forwarded.set(id, { ...pending, readIndex });
 }
 
-/** Serves the follower reads whose read index has been applied. */
 export function answerOwnReads(state: RaftState, { config, machine, out }: RaftContext): void {
   if (config.reads !== 'follower') return;
   for (const [id, { request, readIndex = Infinity }] of state.forwarded) {

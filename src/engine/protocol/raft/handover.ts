@@ -1,4 +1,3 @@
-/** Exports a Raft replica's data when its service switches to a protocol without consensus. */
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
 import type { Kind, KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -9,14 +8,15 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Scales the stamps of versions that never reached the log to below 1, so they order before all logged ones. A
- * power of two loses no precision.
+ * Factor that scales to below 1 the timestamps of pre-switch versions that never reached the Raft log, so that
+ * they order before all logged versions. A power of two loses no precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Returns the versions after applying the whole log, including entries not known to be committed. They are stamped
- * (term, index), which orders below every clock timestamp.
+ * Returns the versions to hand to the next protocol at a mode switch: the result of applying the whole log,
+ * including entries not known to be committed. Their timestamp is (term, index), which orders below every clock
+ * timestamp.
  */
 export function exportVersions(
   state: RaftState,
@@ -44,7 +44,8 @@ export function exportVersions(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // A compacted entry's term is unknown, so use its upper bound: the term of the first retained entry.
+    // The timestamp below needs the entry's term. A compacted entry's term is unknown, so use its upper bound: the
+    // term of the first retained entry.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,

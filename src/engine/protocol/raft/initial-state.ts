@@ -1,18 +1,16 @@
-/** Initial terms, logs and timers of replicas, for reproducing published experiments. */
-import { sample } from '../../kernel/delay.ts';
+import { sampleDelay } from '../../kernel/delay.ts';
 import type { ProtocolSetup } from '../record.ts';
 import { resolveRaftConfig } from './plain.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** Returns each replica's configuration, including its own initial state. */
 export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig[] {
   const { hosts } = setup;
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // Time since the last leader was heard from, as of time 0.
-  const common = elapsed ? sample(elapsed, setup.draw('elapsed')) : 0;
+  // How long before the start of the run all replicas last heard from a leader.
+  const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, log = [], elapsed: own = 0 } = start?.[host] ?? {};
     const past = { term: term ?? log.at(-1) ?? 0, log, elapsed: common + own };

@@ -4,7 +4,6 @@ import type { ReplicaInspection } from '../record.ts';
 import { entryAt, lastIndex } from './log.ts';
 import type { RaftState } from './state.ts';
 
-/** How many of the newest log entries the inspector shows. */
 export const ENTRIES_SHOWN = 48;
 
 export interface InspectedEntry {

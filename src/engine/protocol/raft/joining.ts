@@ -1,7 +1,8 @@
 /**
- * Raft for a service that has just switched to it. Each replica starts with an empty log and submits its earlier
- * versions to the leader as one entry, keeping them while no leader is reachable. The leader opens the service
- * once a majority has submitted and the other reachable replicas have had time to.
+ * Raft for a service that has just switched to it from another protocol. Each replica starts with an empty log and
+ * submits its pre-switch versions to the leader as one entry, keeping them while no leader is reachable. The
+ * leader starts serving requests once a majority has submitted and the other reachable replicas have had time to
+ * do so.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -40,7 +41,10 @@ export interface JoiningState extends RaftState {
   leadsSince: Micros | null;
 }
 
-/** Negative client ids give these requests their own sessions, so that duplicates are merged once. */
+/**
+ * The commands that merge pre-switch data and open the service use negative client ids. That gives each its own
+ * session, so a duplicate is applied only once.
+ */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
 
@@ -55,10 +59,12 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
 
 export const isJoining = (state: object): state is JoiningState => 'brings' in state;
 
-/** True once this replica has applied the entry with its own versions. Until then it reports its pre-switch data. */
+/**
+ * True once this replica has applied the log entry that holds its own pre-switch versions. Until then it reports
+ * those versions as its data.
+ */
 export const hasJoined = ({ sessions, self }: RaftState): boolean => sessions.has(joinerOf(self));
 
-/** Submits this replica's pre-switch versions to the leader, and retries after a timeout. */
 function submitVersions(state: JoiningState, context: RaftContext): void {
   const { leader, term, told, self } = state;
   if (leader === null || hasJoined(state)) return;
@@ -71,8 +77,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
 }
 
 /**
- * Opens the service once all replicas have submitted, or a majority has and the minimum election timeout (enough
- * for any reachable replica) has passed.
+ * Opens the service to requests once all replicas have submitted their pre-switch versions, or a majority has and
+ * the minimum election timeout (enough for any reachable replica) has passed.
  */
 function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
@@ -89,7 +95,6 @@ function open(state: JoiningState, context: RaftContext): void {
   onForward(state, context, state.self, requestOf(OPENER, 'open'));
 }
 
-/** The versions that a message carries, including those in merge requests. */
 function versionsIn(message: RaftMessage): readonly VersionId[] {
   if (message.kind !== 'append-entries') return carries(message);
   return message.entries.flatMap((entry) => {
@@ -100,7 +105,6 @@ function versionsIn(message: RaftMessage): readonly VersionId[] {
   });
 }
 
-/** Creates Raft over `machine`, with an initial state merged from the replicas' pre-switch versions. */
 export function createJoiningRaft<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
@@ -134,7 +138,7 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Versions that are not in the log yet count as hints for this replica itself.
+    // Report pre-switch versions that are not in the log yet as hints that this replica holds for itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

@@ -9,7 +9,6 @@ export type RaftEntry =
   | {
       readonly term: number;
       readonly kind: 'configuration';
-      /** The voting members. */
       readonly members: readonly ReplicaId[];
       /** The new voters during joint consensus (§6). */
       readonly next?: readonly ReplicaId[];
@@ -20,7 +19,10 @@ export type RaftEntry =
   | { readonly term: number; readonly kind: 'command'; readonly request: Request };
 
 export interface Log {
-  /** The entries from index `first` on. Shared with clones, which own anything past `length`. */
+  /**
+   * The entries from index `first` on. The array is shared with clones, so any entries past `length` belong to a
+   * clone.
+   */
   entries: RaftEntry[];
   /** Index of the oldest retained entry. */
   first: number;
@@ -30,7 +32,6 @@ export interface Log {
 
 const NO_ENTRIES: readonly RaftEntry[] = [];
 
-/** Creates an empty log whose first entry will have index `first`. */
 export const createLog = (first = 0): Log => ({ entries: [], first, length: first });
 export const cloneLog = (log: Log): Log => ({ ...log });
 export const lastIndex = (log: Log): number => log.length - 1;
@@ -57,7 +58,6 @@ export function appendEntry(log: Log, entry: RaftEntry): void {
   log.length++;
 }
 
-/** Drops every entry from `index` on. */
 export function truncateFrom(log: Log, index: number): void {
   log.length = index;
 }

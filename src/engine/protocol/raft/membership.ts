@@ -21,7 +21,6 @@ const configurationOf = (
   index: number,
 ): Configuration => ({ index, groups: next ? [members, next] : [members], order });
 
-/** The configuration in effect at log position `index`. */
 export function configurationAt({ log, settled }: RaftState, index: number): Configuration {
   for (let at = index; at > Math.max(settled.index, log.first); at--) {
     const entry = entryAt(log, at);
@@ -53,8 +52,9 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * A sole voter confirms its own rounds, so that silent learners cannot depose it. Single-replica services are
- * excluded, so that existing share links replay unchanged.
+ * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies, so that silent
+ * learners cannot make it step down. Single-replica services are excluded, so that existing share links replay
+ * unchanged.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -75,7 +75,6 @@ function append(
   advanceCommit(state, lead, context);
 }
 
-/** Moves the leader's configuration one step towards the requested membership. */
 export function changeMembers(state: RaftState, context: RaftContext): void {
   const { configuration, commitIndex, role: lead, self, wanted } = state;
   const { bug, membership } = context.config;
@@ -93,8 +92,8 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Ignore a request older than the current configuration's. Keep `wanted` even when it seems fulfilled: this
-  // leader may have been deposed without knowing.
+  // Skip a membership request that is older than the current configuration or already fulfilled. Do not clear it:
+  // this leader may have been deposed without knowing, so it may only seem fulfilled.
   if (!wanted || wanted.order < order || same(members, wanted.members)) return;
   // Fix for the known bug in dissertation 4.1, where two leaders make changes unaware of each other: a leader must
   // first commit an entry in its own term.

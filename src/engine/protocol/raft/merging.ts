@@ -1,8 +1,8 @@
 /**
- * The state machine of a service that has just switched to Raft. Each replica submits its earlier versions as a
+ * The state machine of a service that has just switched to Raft. Each replica submits its pre-switch versions as a
  * log entry. Requests are refused until a majority's versions are merged and the leader opens the service. A late
- * submission is merged unless the log has since written the key, so no reply is contradicted. CRDTs are always
- * merged.
+ * submission is merged unless the log has since written the key, so that no reply is contradicted. CRDTs are
+ * always merged.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
@@ -23,17 +23,23 @@ import type {
 } from '../../model.ts';
 import { majority } from './state.ts';
 
-/** A command that submits a replica's versions or opens the service. Its `op` is a placeholder. */
+/**
+ * A log command, after a switch to Raft, that submits a replica's pre-switch versions or opens the service to
+ * requests. Its `op` is a placeholder.
+ */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
 }
 
 export interface Merging {
   readonly inner: object;
-  /** The replicas that have submitted their versions. */
+  /** The replicas that have submitted their pre-switch versions. */
   brought: readonly ReplicaId[];
   open: boolean;
-  /** By key: the version that came from a merge, until the log overwrites it. For a CRDT, tracks all merged changes. */
+  /**
+   * By key: the winning pre-switch version, kept until the log overwrites the key. For a CRDT, it tracks all
+   * merged changes.
+   */
   readonly merged: Map<Key, HeldVersion>;
 }
 
@@ -47,7 +53,10 @@ export const isMerge = (request: Request): request is MergeRequest => 'merge' in
 /** Last write wins, as in the protocol that made these versions. */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
-/** Wraps `machine` to merge its initial state. Opening needs submissions from a majority of `voters`. */
+/**
+ * Wraps `machine` so that its initial state is merged from the replicas' pre-switch versions. It serves requests
+ * only after a majority of `voters` has submitted theirs.
+ */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
@@ -87,7 +96,10 @@ export function createMerging<S extends object>(
     state.merged.set(key, version);
   };
 
-  /** The reply before the service opens. A definite failure, since nothing was applied. */
+  /**
+   * The reply to requests that arrive before the pre-switch data is merged. A definite failure, since nothing was
+   * applied.
+   */
   const refusal = ({ brought }: Merging): Reply => {
     const have = voters.filter((id) => brought.includes(id)).length;
     const gathered = { have, of: voters.length, need };

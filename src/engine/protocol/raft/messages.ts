@@ -1,4 +1,3 @@
-/** Raft's messages, journal records, timers and notes. */
 import type {
   ClientId,
   Micros,
@@ -26,7 +25,6 @@ export interface Configuration {
   readonly order: number;
 }
 
-/** An operator's request to change the voting members. */
 export interface MembershipRequest {
   readonly members: readonly ReplicaId[];
   readonly order: number;
@@ -58,7 +56,10 @@ export type RaftMessage =
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** 0 for a real pre-vote. Otherwise numbers a reachability probe sent on behalf of a client. */
+      /**
+       * 0 for a real pre-vote. Otherwise the message only probes which peers are reachable, on behalf of a client,
+       * and this is the probe's number.
+       */
       readonly round: number;
       readonly serves: OperationId;
     }
@@ -93,7 +94,10 @@ export type RaftMessage =
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /** True if the request had entries. Makes the message class `answer` instead of `beat`. */
+      /**
+       * True if the request had entries. The reply is then classed as an acknowledgement (`answer`) instead of a
+       * heartbeat (`beat`).
+       */
       readonly copied: boolean;
       readonly serves: OperationId;
     }
@@ -103,7 +107,6 @@ export type RaftMessage =
       readonly term: number;
       readonly round: number;
       readonly snapshot: Snapshot;
-      /** Ids of the versions in the snapshot. */
       readonly ids: readonly VersionId[];
       readonly serves: OperationId;
     }
@@ -175,7 +178,6 @@ export type RaftNote =
       readonly index: number;
     }
   | { readonly kind: 'truncated'; readonly from: number; readonly to: number }
-  /** The log up to `index` was replaced by a snapshot. */
   | { readonly kind: 'compacted'; readonly index: number }
   | { readonly kind: 'sent-snapshot'; readonly to: ReplicaId; readonly index: number }
   | { readonly kind: 'installed-snapshot'; readonly index: number }
@@ -196,7 +198,10 @@ export type RaftNote =
   | { readonly kind: 'refused'; readonly id: OperationId; readonly why: Why }
   | { readonly kind: 'duplicate-answered'; readonly id: OperationId };
 
-/** Fields of a note about a call. `id` is the client operation; `callee` is the called service. */
+/**
+ * Fields of the events about a call to another service. `id` is the client operation; `callee` is the called
+ * service.
+ */
 interface AboutCall {
   readonly id: OperationId;
   readonly call: OperationId;
@@ -204,7 +209,6 @@ interface AboutCall {
   readonly act: string;
 }
 
-/** The notes of a leader that calls other services. */
 export type CallNote =
   | (AboutCall & { readonly kind: 'called'; readonly again: boolean })
   | (AboutCall & { readonly kind: 'call-returned'; readonly answer: 'yes' | 'no' | 'silent' })
@@ -220,7 +224,7 @@ export const CALL_NOTES = [
   'breaker',
 ] as const satisfies readonly CallNote['kind'][];
 
-/** All note kinds. A test checks that each occurs in a golden trace. */
+/** All kinds of event that Raft reports. A test checks that each occurs in a golden trace. */
 export const RAFT_NOTES = [
   'became-pre-candidate',
   'became-candidate',

@@ -1,6 +1,6 @@
 import type { ModePreset } from '../record.ts';
 
-/** Raft's mode preset. It always uses a majority and ignores the levels. */
+/** The consistency mode that Raft implements. Raft always uses a majority and ignores the read and write levels. */
 export const RAFT_MODES = {
   cp: {
     protocol: 'raft',

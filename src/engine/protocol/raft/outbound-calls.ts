@@ -1,4 +1,3 @@
-/** A leader's pending call to another service on behalf of a key, with its retry state. */
 import type { Call, Returned } from '../../datatypes/record.ts';
 import { CALLERS, clientOf, operationId, ordinalOf, parentOperation } from '../../model.ts';
 import type { Key, Micros, OperationId, Out, Request, Why } from '../../model.ts';
@@ -33,7 +32,6 @@ const hasTimedOut = ({ call, since, silent }: OutboundCall, now: Micros): boolea
 const dueAt = ({ call, since, nextAt, silent }: OutboundCall): Micros =>
   call.patience === undefined || silent ? nextAt : Math.min(nextAt, since + call.patience);
 
-/** The fields that describe a call in a note. */
 export const callNoteFields = ({ id, service, change }: Call) => ({
   id: parentOperation(id),
   call: id,
@@ -55,7 +53,6 @@ function sendCall(
   outboundCalls.set(id, { ...outbound, attempts: attempts + 1, pauses: pauses + 1, nextAt });
 }
 
-/** Replaces the pending calls of key `by` with `calls`, and sends the new ones. */
 export function syncCalls(
   outboundCalls: OutboundCalls,
   by: Key,
@@ -76,7 +73,8 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The call entered a new phase: restart its retry delays and timeout, but keep counting attempts.
+      // The payment has moved to another stage with the same call: restart the call's retry delays and timeout,
+      // but keep counting attempts.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -96,14 +94,14 @@ export function retryDueCalls(
   return silent;
 }
 
-/** Schedules an early retry after a `failed` or `unknown` reply. */
 export function retryCallSoon(
   outboundCalls: OutboundCalls,
   outbound: OutboundCall,
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // This retry does not use up one of the call's delays. Several attempts may be refused at once.
+  // Step back in the list of retry delays, so that a retry after a refusal does not use one up. Clamp at 0, as
+  // several attempts may be refused at once.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

@@ -1,4 +1,3 @@
-/** An operation that is in the log but whose outcome is not known yet. */
 import type { KindOf } from '../../datatypes/record.ts';
 import type {
   Change,
@@ -32,7 +31,6 @@ export function clientRequestIn(
   return { request: input.message.request, origin: input.from };
 }
 
-/** Wraps `out` to withhold pending replies and record them in `waiting`. */
 export function withholdingPending(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,
@@ -56,7 +54,6 @@ export function withholdingPending(
   };
 }
 
-/** Replies to the operations waiting on `key` whose outcome its value now shows. */
 export function replyToFinished(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,

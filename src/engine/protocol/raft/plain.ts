@@ -9,7 +9,6 @@ import type { RaftConfig } from './settings.ts';
 import type { Extension } from './state.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** The configuration shared by a service's replicas, without per-replica initial state. */
 export function resolveRaftConfig({
   hosts,
   settings,
@@ -19,13 +18,15 @@ export function resolveRaftConfig({
   return raftConfig([...hosts.keys()], { ...own, ...voters });
 }
 
-/** Gives every replica the same configuration. */
 const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
   const config = resolveRaftConfig(setup);
   return setup.hosts.map(() => config);
 };
 
-/** The runtime part of Raft's protocol record. Without `extension`, there are no snapshots or membership changes. */
+/**
+ * The parts of Raft's `ProtocolRecord` that are needed to run a service. Without `extension`, there are no
+ * snapshots or membership changes.
+ */
 export const runningRaft = (
   extension: Extension | null,
   replicaConfigs = identicalConfigs,
@@ -39,7 +40,7 @@ export const runningRaft = (
     configs: replicaConfigs(setup),
     syncInterval: 0,
   }),
-  // The cast is safe: this record is only given replicas that it built.
+  // The cast is safe: `inside` is only called with the state of Raft replicas.
   inside: (state) => inspectRaft(state as Parameters<typeof inspectRaft>[0]),
   keepers: ({ hosts }) => [...hosts.keys()],
   deciders: (setup) => resolveRaftConfig(setup).voters,

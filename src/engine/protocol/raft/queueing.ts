@@ -28,7 +28,6 @@ interface Open {
 }
 
 interface QueueingState extends RaftState {
-  /** Unanswered requests from this replica's own clients. */
   readonly open: Map<OperationId, Open>;
 }
 
@@ -71,12 +70,16 @@ function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   armTimer(state, now, out);
 }
 
-/** Returns the queued requests that definitely failed, once the leader or term has changed. */
+/**
+ * Removes from the queue and returns the requests to retry: those that definitely failed under a previous leader
+ * or term.
+ */
 function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, until, queued }] of open) {
-    // Drop expired entries: their reply was lost, or will be passed on without queueing.
+    // Forget a request that is past its deadline and not queued: its reply was lost, or will go straight to the
+    // client.
     if (!queued && until <= now) open.delete(id);
     if (queued?.reply.outcome !== 'failed' || until <= now) continue;
     if (queued.term === term && queued.leader === leader) continue;

@@ -88,7 +88,7 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     case 'synced':
       return onSynced(state, context, input.record);
     case 'returned':
-      // Call results are handled by the wrapper in calling.ts.
+      // Ignore replies from other services here; the wrapper in calling.ts handles them.
       return;
     case 'timeout':
       if (input.timer === 'election') onElectionTimeout(state, context);
@@ -176,7 +176,7 @@ export function createRaft<S extends object>(
   replicated: StateMachine<S>,
   extension: Extension | null = null,
 ): Protocol<RaftTypes> {
-  // The cast is safe: Raft only passes the machine states that the machine created.
+  // The cast is safe: Raft only ever gives the state machine a state that the machine itself created.
   const machine = replicated as unknown as StateMachine;
   return {
     name: 'raft',

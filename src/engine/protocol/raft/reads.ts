@@ -25,7 +25,6 @@ function answerRead(
   answer(state, context, origin, id, ownReply(state, reply));
 }
 
-/** Starts a read on the leader. */
 export function beginRead(
   state: RaftState,
   lead: LeaderState,
@@ -41,14 +40,13 @@ export function beginRead(
   advanceReads(state, lead, context);
 }
 
-/** Assigns read indices to waiting reads when possible, and serves the confirmed ones. */
 export function advanceReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   if (lead.reads.length === 0) return;
   // Until its no-op commits a new leader does not know which entries are committed.
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';
-  // Reads without an index are at the end of the list, so check only the last.
+  // Reads that have no read index yet are at the end of the list, so check only the last.
   if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
     giveIndex(state, lead, context);
   for (const read of lead.reads) {

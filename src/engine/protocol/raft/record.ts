@@ -1,4 +1,3 @@
-/** Raft's `ProtocolRecord`: its settings, how replicas are built, and how it switches mode. */
 import { INITIAL } from '../../model.ts';
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Micros, Protocol } from '../../model.ts';
@@ -23,13 +22,12 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** The chance that this many consecutive elections all fail is one in a million. */
+/** Number of elections to allow time for. The chance that this many in a row all fail is one in a million. */
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>
   createRegisters(initial, kindOf, writerOf(hosts.length, since));
 
-/** Applies the injected bug to data types that define an override for it. */
 function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
   const { bug } = settings as RaftScenarioSettings;
   if (bug === undefined) return kindOf;
@@ -42,7 +40,6 @@ function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
 
 const plain = runningRaft(raftExtension, resolveReplicaConfigs);
 
-/** Builds Raft with the wrappers that its data types need: deduplication, capacity, calls and batching. */
 function build(setup: ProtocolSetup): BuiltProtocol {
   const { initial } = setup;
   const kindOf = withInjectedBug(setup);

@@ -1,4 +1,3 @@
-/** The leader's side of log replication (§5.3): sending entries and heartbeats, committing and applying. */
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { appendEntry, entriesFrom, entryAt, lastIndex, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
@@ -22,7 +21,6 @@ export function firstOperation(entries: readonly RaftEntry[]): OperationId {
 const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
-/** Sends a follower its missing entries, or a heartbeat if it has them all. */
 export function sendAppend(
   state: RaftState,
   lead: LeaderState,
@@ -69,7 +67,6 @@ export function startRound(
   }
 }
 
-/** Pipelines new entries to the followers that are not being probed. */
 export function replicate(
   state: RaftState,
   lead: LeaderState,
@@ -169,14 +166,14 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // Count from the start of the round, so that a later partition cannot extend the leadership.
+  // Count the timeout from when the heartbeat round began, not from its acknowledgement, so that a partition in
+  // between cannot extend the leadership.
   const limit = config.electionTimeoutMax;
   // Cap the wait, so that a clock that was set back cannot prolong the leadership.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }
 
-/** Advances the commit index to the highest entry stored by a majority. */
 export function advanceCommit(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const index = reachedByMajority(state, lead, context, matchOf, state.commitIndex);
   if (index <= state.commitIndex) return;
@@ -214,7 +211,6 @@ export function knownReply(
   return { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 }
 
-/** Applies committed entries in log order and replies to the waiting clients (§5.3). */
 export function applyCommitted(state: RaftState, context: RaftContext): void {
   while (state.lastApplied < state.commitIndex) {
     const index = ++state.lastApplied;

@@ -10,7 +10,6 @@ import { abandonForwarded, answer, loseLeader, ownReply } from './roles.ts';
 import { gathered } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-/** Serves, forwards or holds a request from this replica's own client. */
 export function admit(state: RaftState, context: RaftContext, request: Request): void {
   const { leader, role } = state;
   if (context.config.reads === 'local' && request.op.f === 'read') {
@@ -53,7 +52,6 @@ function serve(
   advanceCommit(state, lead, context);
 }
 
-/** Holds a request for `gather` microseconds in case a leader appears. */
 function hold(state: RaftState, context: RaftContext, request: Request): void {
   const { config, now, out } = context;
   state.held.set(request.id, { request, until: now + config.gather });
@@ -63,8 +61,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Sends pre-votes only to count the reachable members. This never starts an election: clients could trigger
- * several at once, and only randomized timers prevent split votes (§5.2).
+ * Sends pre-votes only to count the reachable members. This never starts an election, because client requests
+ * could trigger several at once, and only randomized timers prevent split votes (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;
@@ -104,7 +102,10 @@ export function onProbeReply(
   noteGathering(state, context);
 }
 
-/** Refuses the held requests whose time is up. They were never sent on, so they definitely failed. */
+/**
+ * Refuses the requests that have waited too long for a leader. They were never forwarded, so they definitely
+ * failed.
+ */
 export function onGatherTimeout(state: RaftState, { config, now, out }: RaftContext): void {
   let next = Infinity;
   for (const [id, { until }] of state.held) {
@@ -125,7 +126,6 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: RaftCont
   if (state.held.size > 0) out.setTimer('gather', wait, wait);
 }
 
-/** Records the current term's leader (possibly this replica) and releases the held requests. */
 export function learnLeader(state: RaftState, context: RaftContext, leader: ReplicaId): void {
   if (state.leader === leader) return;
   loseLeader(state, context);
@@ -138,7 +138,6 @@ export function learnLeader(state: RaftState, context: RaftContext, leader: Repl
   for (const { request } of held) admit(state, context, request);
 }
 
-/** Handles a client request forwarded by a follower. */
 export function onForward(
   state: RaftState,
   context: RaftContext,
@@ -149,7 +148,6 @@ export function onForward(
   else context.out.send(from, { kind: 'not-leader', id: request.id });
 }
 
-/** Relays the leader's reply to a forwarded request. */
 export function onForwardReply(
   state: RaftState,
   { out }: RaftContext,

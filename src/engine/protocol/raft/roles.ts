@@ -1,4 +1,3 @@
-/** Transitions to follower, and the replies that pending clients get. */
 import type { Micros, OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { RaftNote } from './messages.ts';
 import { FOLLOWER, gathered, persistVote } from './state.ts';
@@ -8,7 +7,6 @@ type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** Replies to this replica's own client, or to the follower that forwarded the request. */
 export function answer(
   state: RaftState,
   { out }: RaftContext,
@@ -24,7 +22,6 @@ export function answer(
 export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });
 
-/** Restarts the election timer of a follower or candidate (§5.2). */
 export function resetElectionTimer({ config, out }: RaftContext): void {
   out.setTimer('election', config.electionTimeoutMin, config.electionTimeoutMax);
 }
@@ -52,7 +49,6 @@ export function abandonForwarded(
   }
 }
 
-/** Forgets the current leader and abandons the requests forwarded to it. */
 export function loseLeader(state: RaftState, context: RaftContext): void {
   if (state.leader === null) return;
   if (state.leader !== state.self) {

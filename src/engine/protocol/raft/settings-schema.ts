@@ -1,4 +1,3 @@
-/** The schema and validation of a scenario's Raft settings. */
 import * as v from 'valibot';
 import { checkIds, fieldConflict, ordered, unknown } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
@@ -55,13 +54,12 @@ export interface RaftScenarioSettings {
   breaker?: { after: number; pause: Micros };
   /** Requests admitted per second, by the name of the service that they need. */
   limits?: Record<string, number>;
-  /** For a bank: postings per second, beyond which it declines. Absent means unlimited. */
+  /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;
   /** An injected bug. */
   bug?: RaftBug | LedgerBug;
 }
 
-/** A replica's state at time 0. */
 export interface RaftStart {
   /** The current term, with no vote cast. At least the last entry's term, which is the default. */
   term?: number;
@@ -105,7 +103,6 @@ export const raftSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettings>;
 
-/** Validates Raft settings: timeout order, host references, and the terms of initial logs. */
 export function checkRaft(
   { settings, hosts }: ProtocolSetup,
   service: string,

@@ -1,4 +1,3 @@
-/** Raft's settings and their defaults. */
 import { SECOND } from '../../model.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { BreakerSettings } from './breakers.ts';
@@ -37,7 +36,6 @@ export interface RaftSettings {
   membership?: Membership;
   /** Circuit breaker for calls to other services. */
   breaker?: BreakerSettings;
-  /** An injected bug. */
   bug?: RaftBug | LedgerBug;
 }
 
@@ -46,11 +44,10 @@ export interface RaftInitialState {
   readonly term: number;
   /** Terms of the entries from index 1 on. Non-decreasing, and none above `term`. */
   readonly log: readonly number[];
-  /** How long before the first start the election timer was set. Counts up to the minimum timeout. */
+  /** How long before the first start the election timer was set. The first timeout comes that much sooner. */
   readonly elapsed: Micros;
 }
 
-/** A Raft service's configuration, with all defaults filled in. */
 export interface RaftConfig {
   /** All replicas of the service, including non-voters. */
   readonly members: readonly ReplicaId[];
@@ -69,7 +66,7 @@ export interface RaftConfig {
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;
-  /** How long after a confirmed round no other leader can be elected; 0 disables leases. */
+  /** How long after a majority-acknowledged heartbeat round no other leader can be elected; 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
   /** Circuit breaker for calls to other services. Absent means none. */

@@ -103,7 +103,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Reject explicitly: the sender may lead this term by the time the reply arrives, and must not count it.
+    // Explicitly reject a snapshot from an old term: its sender may lead the current term by the time the reply
+    // arrives, and must not count it as a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

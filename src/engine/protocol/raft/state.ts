@@ -35,7 +35,6 @@ export interface ReplicationProgress {
   acked: Round;
 }
 
-/** A read that the leader has not served yet (dissertation 6.4). */
 export interface PendingRead {
   readonly request: Request;
   /** The follower that forwarded the read, or the leader itself. */
@@ -68,13 +67,11 @@ export type RaftRole =
   | { readonly kind: 'candidate'; readonly votes: Set<ReplicaId> }
   | LeaderState;
 
-/** A request held while this replica knows no leader. */
 export interface HeldRequest {
   readonly request: Request;
   readonly until: Micros;
 }
 
-/** A request forwarded to the leader and awaiting its reply. */
 export interface ForwardedRequest {
   readonly request: Request;
   readonly to: ReplicaId;
@@ -126,9 +123,7 @@ export interface RaftTypes {
 
 /** Hooks for Raft features that few runs need (extension.ts), so that the page can lazy-load them. */
 export interface Extension {
-  /** Called before each input. */
   begin(state: RaftState, context: RaftContext): void;
-  /** Called after each input. */
   end(state: RaftState, context: RaftContext): void;
   /** Handles the message kinds that only the extension sends. */
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
@@ -149,7 +144,6 @@ export interface RaftContext {
 
 export const FOLLOWER: RaftRole = { kind: 'follower' };
 
-/** The size of a majority of the list. */
 export const majority = ({ length }: readonly unknown[]): number => Math.floor(length / 2) + 1;
 
 /**
@@ -169,7 +163,6 @@ export function gathered(
     .reduce((least, each) => (each.need - each.have > least.need - least.have ? each : least));
 }
 
-/** True if these votes win an election. */
 export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolean {
   const { have, need } = gathered(state, (id) => votes.has(id));
   return have >= need;
@@ -202,7 +195,6 @@ function cloneRole(role: RaftRole): RaftRole {
   };
 }
 
-/** Copies the containers and shares the immutable values and the log's entries. */
 export function cloneState(state: RaftState, machine: StateMachine): RaftState {
   return {
     ...state,

@@ -1,4 +1,3 @@
-/** Metadata of Raft's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import type { RaftMessage } from './messages.ts';
 
@@ -86,7 +85,7 @@ export function serves(message: RaftMessage): OperationId {
   }
 }
 
-/** Trace hash fast path for the kinds that make up nine messages in ten. */
+/** The numbers to hash into the trace, as a fast path for the message kinds that make up 90% of traffic. */
 export function numbers(message: RaftMessage): readonly number[] | null {
   if (message.kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;

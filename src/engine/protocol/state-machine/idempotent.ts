@@ -1,13 +1,13 @@
 /**
- * State of registers whose data type records each change's result (`Kind.told`). They need no client session: a
- * repeated or late change is answered from the state. An unfinished change gets a pending reply.
+ * State of registers whose data type records each change's result (`Kind.told`). They need no client session,
+ * because a repeated or late change is answered from the state. An unfinished change gets a pending reply.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request, StateMachine } from '../../model.ts';
 
 export interface IdempotentState {
   readonly inner: object;
-  /** The keys written since the calling wrapper last cleared this list. */
+  /** The keys written since the wrapper in raft/calling.ts last cleared this list. */
   changed: readonly Key[];
 }
 

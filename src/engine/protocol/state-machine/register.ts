@@ -24,7 +24,6 @@ interface Cell {
   readonly index: number;
 }
 
-/** The applied value of each key. Values are immutable, so a clone shares them. */
 export interface RegisterMachineState {
   readonly cells: Map<Key, Cell>;
 }
@@ -46,7 +45,6 @@ function answer(state: RegisterMachineState, op: Operation): Reply {
   return { outcome: 'ok', seen, answeredBy: NO_REPLICAS };
 }
 
-/** Returns an operation's new content, or the reason that it changes nothing. */
 function outcomeOf(
   { id, client, shown }: Request,
   op: Exclude<Operation, { f: 'read' }>,
@@ -66,8 +64,9 @@ function outcomeOf(
 const TERMS = 2 ** 16;
 
 /**
- * The base writer id for a log's changes, distinct from every replica and every other log. Adding the term tells a
- * leader's uncommitted write from its successor's at the same index.
+ * The base of the writer id under which a replicated log makes CRDT changes, distinct from every replica's and
+ * every other log's. The term is added to it, to tell a leader's uncommitted write from the next leader's at the
+ * same index.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -97,7 +96,6 @@ function applyOperation(
   return { outcome: 'ok', seen, data, ...more, answeredBy: NO_REPLICAS };
 }
 
-/** The cached result of applying a log entry. */
 interface Applied {
   readonly request: Request;
   readonly term: number;
@@ -155,7 +153,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Flow calls arrive in any order, which sessions do not allow, so their data types deduplicate by id.
+    // Calls from a multi-step payment arrive in any order, which client sessions do not allow, so the data types
+    // that serve them deduplicate by id instead.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -1,4 +1,4 @@
-/** The built-in scenarios. Links name them by position, so a new one goes at the end of the list of systems. */
+/** Share links refer to built-in scenarios by position, so add new ones at the end of the list of case studies. */
 import { BUILT_IN_SYSTEMS } from '../../systems/index.ts';
 import { startingScenario } from '../../systems/system.ts';
 import type { Scenario } from '../types.ts';
@@ -15,7 +15,7 @@ export const BUILT_IN: readonly Scenario[] = [
   ...BUILT_IN_SYSTEMS.map(startingScenario),
 ];
 
-/** The built-in scenario of that name, or undefined. Shared: clone before changing it. */
+/** The result is shared: clone it before modifying it. */
 export function builtIn(name: string): Scenario | undefined {
   return BUILT_IN.find((scenario) => scenario.name === name);
 }

@@ -1,7 +1,7 @@
 /**
- * The `india` scenario: three cities with three racks each, a phone in each city, and one in Indore (a tier 2 city
- * served by Mumbai). Each rack is its own site, linked to the city's hub, so it can be cut off alone. Clients sit
- * at the hubs.
+ * The `india` scenario: three cities with three racks each, a user-driven client in each city, and one in Indore
+ * (a smaller city served by Mumbai). Each rack is its own site, linked to the city's hub, so it can be cut off
+ * alone. Clients sit at the hubs.
  *
  * Assumed round trips: Mumbai-Delhi 40 ms, Mumbai-Bengaluru 50 ms, Delhi-Bengaluru 45 ms. Within a city about 2.4
  * ms, as measured in a cloud region. Indore-Mumbai is modelled as 2.4 times the light travel time. The routes are
@@ -85,7 +85,6 @@ export const INDIA_CUTS: NamedCut[] = [
   },
 ];
 
-/** A phone client whose access latency is between `min` and `max` ms. */
 function phone(id: string, site: string, host: string, min: number, max: number): ClientSettings {
   return {
     id,
@@ -112,8 +111,8 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // After a link cut the next heartbeat takes about 320 ms (detection delay, heartbeat interval and detour),
-      // which should not trigger an election.
+      // Longer timeouts than the default: after a link is cut, the next heartbeat takes about 320 ms (detection
+      // delay, heartbeat interval and detour), which should not trigger an election.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

@@ -1,7 +1,7 @@
 /**
- * The `mumbai` topology with the island city cut off from 10 s to 30 s. Ten clients, two per site, share five
- * wallets, each used from both sides of the partition. A client's deadline is shorter than its smallest gap, so it
- * has at most one pending operation.
+ * The `mumbai` topology with the city's two southern sites cut off from 10 s to 30 s. Ten clients, two per site,
+ * share five wallets, each used from both sides of the partition. A client's deadline is shorter than the gap
+ * between its requests, so it has at most one pending operation.
  */
 import type { ClientSettings, Scenario } from '../types.ts';
 import { CITY_ACCESS, ms } from '../common.ts';
@@ -9,7 +9,7 @@ import { MUMBAI_CUTS, MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from './mumbai.ts';
 
 const WALLETS = ['wallet-1', 'wallet-2', 'wallet-3', 'wallet-4', 'wallet-5'];
 const CUSTOMERS_A_PLACE = 2;
-/** High enough that few payments are declined: a wallet gets about 150 of Rs 55 per minute. */
+/** High enough that few payments are declined: each wallet gets about 150 payments of Rs 55 per minute. */
 const OPENING_BALANCE = 20_000;
 
 /** Client i uses wallets i and i + 1 (mod 5), so the four southern clients cover all five. */

@@ -1,7 +1,7 @@
 /**
- * The `mumbai` scenario: five data centres, seven links, one shared wallet and two phones. The shortest route
- * between any two sites takes an assumed 15-40 ms. Links follow real roads and railways; they are not real cable
- * maps.
+ * The `mumbai` scenario: five data centres, seven links, one shared wallet and two user-driven clients. The
+ * shortest route between any two sites takes an assumed 15-40 ms. Links follow real roads and railways; they are
+ * not real cable maps.
  */
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';
 import { cable, CITY_ACCESS, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
@@ -32,7 +32,8 @@ export const MUMBAI_CUTS: NamedCut[] = [
   {
     id: 'island-city',
     fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
-    // Cut positions in the creek, so that everything north of it is drawn on the northern side.
+    // The cuts are placed where the links cross the creek, so that the map shades all land north of it as the
+    // northern side.
     where: [400, 500, 500],
     groups: [
       { name: 'south', hosts: ['nariman-point', 'worli'] },
@@ -77,7 +78,7 @@ export const mumbai: Scenario = {
     {
       id: 'asha',
       site: 'nariman-point',
-      // Asha is at Churchgate.
+      // The coordinates of Churchgate station, where the client Asha is drawn.
       lon: 72.8272,
       lat: 18.9352,
       service: 'main',

@@ -1,4 +1,3 @@
-/** Builds the swarm definition of an injected Dynamo bug (see bug.ts). */
 import { SECOND } from '../../model.ts';
 import type { KindName } from '../../datatypes/index.ts';
 import type { DynamoBug } from '../../protocol/dynamo/types.ts';
@@ -114,7 +113,8 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
   dynamo('time-out-called-refusal', 'refused-had-no-effect', {
-    // Shorter than the client deadline; otherwise clients never see the coordinator's timeout.
+    // The write timeout must be shorter than the client deadline; otherwise clients never see the coordinator time
+    // out.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,

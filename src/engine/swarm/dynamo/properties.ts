@@ -1,4 +1,3 @@
-/** Properties that the swarm checks for Dynamo. */
 import { FIRST_STAMP, compareStamps } from '../../causality/stamp.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import { judgeLinearizable } from '../../checker/search/judge.ts';
@@ -45,7 +44,6 @@ const noRetries = ({ scenario }: SwarmConditions): boolean =>
 const noResends = ({ scenario }: SwarmConditions): boolean =>
   scenario.clients.every(({ retryAfter }) => retryAfter === undefined);
 
-/** True if no read returns the value of a failed write. */
 function refusedHadNoEffect({ simulation }: SwarmObservation): boolean {
   return simulation.history.every(({ seen }) => {
     const made = seen && simulation.operation(seen.id);
@@ -100,7 +98,8 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // If a version has several stamps, give it the benefit of the doubt and use the newest.
+    // If retries gave a version several timestamps, use the newest, which is the least likely to report a false
+    // violation.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
@@ -126,7 +125,8 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // If a version has several stamps, give it the benefit of the doubt and use the newest.
+      // If retries gave a version several timestamps, use the newest, which is the least likely to report a false
+      // violation.
       const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
       return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
     });
@@ -143,7 +143,7 @@ function quorumsOf({ service, scenario }: SwarmConditions) {
   return { owners, writes: asked(config.write), reads: asked(config.read) };
 }
 
-/** True if every quorum of the `first` kind shares a home replica with every one of the `second`. */
+/** True if every quorum of the `first` kind shares one of the key's owners with every quorum of the `second` kind. */
 function quorumsIntersect(
   conditions: SwarmConditions,
   first: 'reads' | 'writes',
@@ -159,21 +159,20 @@ function quorumsIntersect(
 }
 
 /**
- * R + W > N over a key's home replicas, so every read reaches a replica of each acknowledged write. Freshness also
- * needs equal clocks: a write stamped by a slow clock may have been discarded.
+ * R + W > N over a key's owners, so every read reaches a replica of each acknowledged write. Fresh reads also need
+ * equal clocks, because a write timestamped by a slow clock may have been discarded.
  */
 const quorumsMeet = (conditions: SwarmConditions): boolean =>
   quorumsIntersect(conditions, 'writes', 'reads');
 
-/** True if no consistency level needs more replicas than exist. */
 const canBeMet = (conditions: SwarmConditions): boolean => {
   const { writes, reads } = quorumsOf(conditions);
   return [...writes, ...reads].flat().every(({ need, of }) => need <= of);
 };
 
 /**
- * True if a replica that missed a write will eventually get it. Hints alone are not enough after a crash, which
- * loses them, or a switch from Raft, which never had them.
+ * True if a replica that missed a write will eventually get it. Hints alone are not enough if the run has a crash,
+ * which loses hints, or a switch from Raft, which stores none.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -223,7 +222,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     name: 'reads-never-go-back',
     protocol: 'dynamo',
     kind: 'safety',
-    // Any two read quorums intersect, and a read repairs its whole quorum before replying.
+    // This property holds if any two read quorums intersect and a read repairs its whole quorum before replying.
     given: (conditions) =>
       quorumsIntersect(conditions, 'reads', 'reads') &&
       conditions.service.readRepair === 'blocking' &&
@@ -234,7 +233,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     name: 'changes-replace-what-they-saw',
     protocol: 'dynamo',
     kind: 'safety',
-    // Holds despite clock skew, because the coordinator picks a stamp above the one it read.
+    // This property holds despite clock skew, because the coordinator picks a timestamp above the one it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -247,7 +246,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     name: 'own-writes-stay',
     protocol: 'dynamo',
     kind: 'safety',
-    // Requires that each client uses only its own local replica.
+    // This property holds only if each client is always served by its own local replica.
     given: (conditions) =>
       conditions.service.mode === 'ap' &&
       quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
@@ -276,7 +275,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     name: 'no-older-than-told',
     protocol: 'dynamo',
     kind: 'safety',
-    // Clock offsets are harmless, but a slow clock underestimates staleness.
+    // Exclude clock drift, because a slow clock underestimates staleness. Clock offsets are harmless.
     given: (conditions) =>
       dynamoSettings(conditions).age === true &&
       conditions.scenario.hosts.every(({ clockDrift = 0 }) => clockDrift === 0),

@@ -1,4 +1,3 @@
-/** Injected Raft bugs and the swarm profiles that expose them (see bug.ts). */
 import { SECOND } from '../../model.ts';
 import type { RaftBug } from '../../protocol/raft/bugs.ts';
 import type { RaftScenarioSettings } from '../../protocol/raft/settings-schema.ts';
@@ -20,8 +19,8 @@ const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bu
 });
 
 /**
- * Figure 8 of the Raft paper with three replicas: place-1 alone has old-term entries, and place-3 has a newer one.
- * The old entries are many, so replicating them is slow, and place-1 campaigns first.
+ * Figure 8 of the Raft paper with three replicas: only `place-1` has the old-term entries, and `place-3` has a
+ * newer one. There are many old entries, so replicating them is slow. `place-1` campaigns first.
  */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
@@ -79,14 +78,15 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
   raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
   raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
   raft('snapshot-without-sessions', 'exactly-once', {
-    // Pauses deliver messages late and out of order while other replicas receive snapshots.
+    // Pausing a host makes it handle messages late and out of order, while other replicas receive snapshots.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,
     retries: 3,
   }),
   raft('lease-with-drifting-clock', 'linearizable', {
-    // The first leader has the slow clock: 2 s take it 2.9 s, and the others 1.5 s.
+    // The first leader has the slow clock, so a 2 s timeout really lasts 2.9 s on it and 1.5 s on the other
+    // replicas.
     raft: {
       reads: 'lease',
       driftBound: 300_000,

@@ -72,7 +72,6 @@ export class RaftInvariants {
     return copy;
   }
 
-  /** Checks the invariants after a step of this replica. */
   observe(replica: ReplicaId, state: RaftState): void {
     this.steps++;
     const before = this.seen.get(replica) ?? UNSEEN;

@@ -9,7 +9,10 @@ const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 /** Enough status polls to last until the end of the run. */
 const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
-/** Covers the longest backoff before a silent bank is retried, plus the work that follows. */
+/**
+ * Time allowed for payments to finish: the longest backoff before an unresponsive bank is retried, plus the work
+ * that follows.
+ */
 const TO_THE_END = 80 * SECOND;
 
 /** Keeps the sites, hosts and faults, and puts a replica of every service on each host. */

@@ -1,4 +1,3 @@
-/** Injected bugs in payments that span several services (see bug.ts). */
 import { SECOND } from '../../model.ts';
 import type { LedgerBug } from '../../protocol/raft/bugs.ts';
 import { CALM } from '../bug.ts';
@@ -34,7 +33,8 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // A request queued at a paused host arrives after its undo, which another host received.
+    // Pauses expose this bug: a request queued at a paused host is handled after its own undo, which went to
+    // another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

@@ -1,4 +1,3 @@
-/** Properties that the swarm checks for payments that span several services. */
 import type { OperationRecord } from '../../history/history.ts';
 import { moneyIn, openIn, paymentsIn } from '../../scenario/money.ts';
 import type { Simulation } from '../../scenario/simulation.ts';
@@ -40,7 +39,10 @@ function paidOnce(simulation: Simulation): boolean {
   return [...changes].every(([key, change]) => money.change(key) === change);
 }
 
-/** A property checked only at the end of the run, after the repair and time for retries. */
+/**
+ * Builds a property that is checked only at the end of the run, after all faults are repaired and retries have had
+ * time.
+ */
 const atTheEnd = (name: string, kept: (simulation: Simulation) => boolean): SwarmProperty => ({
   name,
   protocol: 'raft',

@@ -1,4 +1,3 @@
-/** Properties that the swarm checks for Raft. */
 import { wallet } from '../../datatypes/wallet/record.ts';
 import type { ClientId, Key, OperationId } from '../../model.ts';
 import type { RaftEntry } from '../../protocol/raft/log.ts';
@@ -96,7 +95,10 @@ function membershipChangeCompleted(
   return named.length === decide.length && named.every((host) => decide.includes(host));
 }
 
-/** A reply waits for at most three syncs, and each may queue behind one in progress. */
+/**
+ * True if disks are fast enough for the client deadline. A reply waits for at most three syncs, and each may queue
+ * behind one in progress.
+ */
 const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);
@@ -119,7 +121,7 @@ export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
     kind: 'safety',
     given: leasesHold,
     afterSwitch: true,
-    // Ignores operations answered under another mode.
+    // Checks only the operations since the last switch of protocol.
     kept: ({ simulation }) => simulation.measures().underRule === 'ok',
   },
   { name: 'exactly-once', protocol: 'raft', kind: 'safety', given: always, kept: appliedOnce },

@@ -1,10 +1,8 @@
-/** What merging must show, and why a run comes to such numbers. */
 import type { Reading, Readings } from '../../reading/types.ts';
 import { claimsOn } from '../system.ts';
 import { LATER, PAGE } from './people.ts';
 import { CITIES, CUT, SEATS } from './scenario.ts';
 
-/** What the city with the lowest count has. */
 const lowest = (key: string): Reading => ({
   op: 'min',
   of: CITIES.map((city) => ({ measure: 'stored', key, host: `${city}-1` })),
@@ -38,27 +36,29 @@ const oneCity = on({ variant: 'one-city', strategy: 'shared-out' });
 const ALL = CITIES.length;
 
 export const CLAIMS = [
-  // Two legs of a millisecond each, 250 allowed.
+  // Every like is answered: the round trip to the local replica takes 2 ms, and the deadline is 250 ms.
   merged('likes-answered', 'likes-availability', 1),
-  // 40 fans elsewhere, 30 s, one every 0.4 s; the deviation is 8.
+  // Likes that a city misses during the partition: 40 fans in other cities x 30 s / 0.4 s per like = 3,000, with a
+  // standard deviation of 8.
   merged('likes-apart', 'likes-missing', [2950, 3050], { at: CUT.to - 1 }),
-  // Hints leave with the first heartbeat that is heard; anti-entropy takes 2 s more at most.
+  // After the heal, hints are sent on the first heartbeat received; anti-entropy takes at most 2 s more.
   merged('likes-agree', 'convergence', [30, 2500]),
   merged('likes-lost', 'likes-missing', 0),
-  // Two cities' 1,500 of the cut, and some 2,100 that were concurrent while the network was whole.
+  // Last-write-wins discards the 1,500 likes that each of two cities made during the partition, plus about 2,100
+  // concurrent likes outside it.
   lastWriteWins('likes-lost-lww', 'likes-missing', [4900, 5300]),
-  // Adding wins over a removal that did not know of it; what was seen and removed stays away.
+  // An add wins over a concurrent remove; an item that was observed and removed stays removed.
   merged('list-kept', 'lists-merged', ALL, { at: LATER }),
-  // Each city has written one of its own.
+  // Each city has written its own version of the list, so there is one sibling per city.
   siblings('list-versions', 'list-siblings', ALL, { at: LATER }),
-  // Delhi and Bengaluru never heard that they were taken off.
+  // Removed items come back, because the sibling versions from Delhi and Bengaluru still contain them.
   siblings('list-back', 'lists-with-removed-items', ALL),
-  // Ids decide the order, not time.
+  // Concurrently typed words do not interleave, because character ids decide their order, not time.
   merged('page-whole', 'pages-whole', ALL),
   backwards('page-backwards', 'pages-whole', ALL),
-  // Each city sells all of them to its own people.
+  // Each city sells every seat to its own buyers.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
-  // Its own part; the other cities' is free, and nobody may touch it.
+  // If only one city has buyers, it sells only its own share of the seats; the other cities' shares stay unsold.
   oneCity('seats-one-city', 'seats-sold', SEATS / ALL),
 ];

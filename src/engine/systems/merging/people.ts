@@ -1,6 +1,6 @@
 /**
- * Four friends in three cities, with one shopping list and one page: who does what with them, and when.
- * Lata in Indore uses Mumbai's machine, and only looks.
+ * Scripted edits by four friends in three cities to one shopping list and one text page. Lata, in Indore, uses
+ * Mumbai's host and acts only after the partition heals.
  */
 import { ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention } from '../../scenario/types.ts';
@@ -40,7 +40,7 @@ const HEADING = 'Diwali: ';
 const WORDS = { meera: 'laddoos ', kabir: 'diyas ', divya: 'flowers ' } as const;
 export const PAGE = HEADING + Object.values(WORDS).join('');
 
-/** A letter every 200 ms from 12 s on, by each at once; the cities cannot hear each other then. */
+/** All writers type concurrently during the partition: one character every 200 ms, from 12 s. */
 const typed = (
   letter: (sign: string) => [name: string, fields: ChangeFields],
   backwards: boolean,
@@ -51,7 +51,7 @@ const typed = (
     ),
   );
 
-/** After the repair somebody looks, and writes the next version. */
+/** The time, after the partition heals, at which the client Lata reads the list. She then writes its next version. */
 export const LATER = ms(45_000);
 
 const ALIKE: readonly Intervention[] = [
@@ -71,7 +71,7 @@ export const ACTS: readonly Intervention[] = [
   ...typed((sign) => ['write', { text: sign }], false),
 ];
 
-/** The last letter first, each put right behind the heading. */
+/** Types each word last character first, always inserting right after the heading. */
 export const BACKWARDS: readonly Intervention[] = [
   ...ALIKE,
   ...typed((sign) => ['insert', { at: HEADING.length, text: sign }], true),

@@ -1,8 +1,8 @@
 /**
- * Data that needs no decision after a cut: each of three cities says yes to everything, and what they have
- * taken in is merged. And the same counter as a stock of seats, where that sells each three times.
+ * CRDTs in three cities: each accepts every write during a partition, and the replicas merge afterwards. The same
+ * counter used as a stock of seats sells each seat three times.
  *
- * Cities and cables are those of the stage `india`, with one machine a city.
+ * The sites and links are those of the `india` scenario, with one host per city.
  */
 import { cable, ms } from '../../scenario/common.ts';
 import type {
@@ -18,7 +18,7 @@ export const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 const HOSTS = CITIES.map((city) => `${city}-1`);
 export const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 export const CUT = { from: ms(10_000), to: ms(40_000) };
-/** Then people go to bed. */
+/** Time at which the generated workloads stop. */
 export const LIKED_UNTIL = ms(55_000);
 export const SEATS = 90;
 const PEOPLE = 20;
@@ -56,13 +56,13 @@ const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =
       service: of,
       host: `${city}-1`,
       access: { kind: 'constant', micros: ms(1) },
-      // Shorter than the smallest gap: each waits for one answer at a time.
+      // Shorter than the smallest gap between requests, so each client has at most one pending operation.
       deadline: ms(250),
       workload,
     })),
   );
 
-/** One more in each city, who acts when somebody lets them. */
+/** One extra client per city, without a workload, driven only by interventions. */
 const byHand = (names: readonly string[], key: string): ClientSettings[] =>
   CITIES.map((city, i) => ({
     id: names[i]!,
@@ -80,7 +80,7 @@ export const timelineWith = (acts: readonly Intervention[]): Intervention[] => [
   ...acts,
 ];
 
-/** Other ways to treat the same data: each changes one key. */
+/** Each strategy changes how one key is handled. */
 const strategies: NonNullable<Scenario['strategies']> = {
   'later-wins': [{ path: 'services.likes.keys.likes.join', value: 'last-writer' }],
   'decided-by-hand': [{ path: 'services.shared.keys.list.join', value: 'siblings' }],
@@ -138,7 +138,7 @@ export const merging: Scenario = {
     { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
     { name: 'same-knowledge-same-answer', promisedIn: ['ap', 'tunable'] },
     { name: 'nothing-lost', promisedIn: ['ap', 'tunable'] },
-    // Seats are sold by it, and it breaks.
+    // Never guaranteed: the seat counter is oversold.
     { name: 'not-below-zero', promisedIn: [] },
   ],
 };

@@ -1,12 +1,11 @@
-/** What there is to try with likes, a list, a page and seats, and how a run of them is summed up. */
 import type { ChangeFields } from '../../model.ts';
 import type { Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
-import type { Action, Ending, Story } from '../story.ts';
+import type { Action, Ending, SystemStory } from '../story.ts';
 import { APART, CITIES, CUT, LIKED_UNTIL, SEATS } from './scenario.ts';
 
-/** Nobody else adds it to the list or removes it: what is there at the end is of this try alone. */
+/** No scripted client adds or removes this item, so its final state reflects only the demo's own steps. */
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
@@ -28,7 +27,8 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // What no repair brings back. A replica may hold a like whose reply is still on its way.
+  // Acknowledged likes that no replica stores. Never negative, although a replica may hold a like whose reply is
+  // still in flight.
   'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -48,13 +48,16 @@ const buys = (client: string): Action => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount: 1 } },
 });
 
-/** Long enough for the replicas to diverge by hundreds. */
+/** Partition length in ms: long enough for the replicas to diverge by hundreds of likes. */
 const ALONE = 6000;
-/** A moment before the friends change the list and the page by themselves. */
+/** A demo start time shortly before the scenario's scripted edits to the list and the text page. */
 const EARLY = CUT.from - ms(1500);
-/** People are about to buy: later in the run no seat is left. */
+/** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/** People stop liking during the partition, so that all replicas can show one number after the repair. */
+/**
+ * A demo start time chosen so that the likes stop during the partition, and all replicas settle on one number
+ * after it heals.
+ */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {
@@ -72,7 +75,7 @@ const SEAT_ENDINGS: readonly Ending[] = [
   { if: [['seats-sold', '>=', 1]], say: 'end.sold' },
 ];
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     { id: 'alone', from: EARLY, ...LIKES, steps: [step(0, cut)] },
     {
@@ -117,7 +120,7 @@ export const STORY: Story = {
         step(0, cut),
         step(500, writes('meera', 'page', 'write', { text: `${LINES.meera} ` })),
         step(500, writes('kabir', 'page', 'write', { text: `${LINES.kabir} ` })),
-        // Each city has also written a word letter by letter by then.
+        // By the time of this repair, each city's scripted client has also typed a word.
         step(5500, repair, 'try.page.1'),
       ],
       endings: [{ say: 'end.page' }],

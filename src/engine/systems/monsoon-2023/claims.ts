@@ -1,4 +1,3 @@
-/** What each decision gains in availability and loses in consistency, under the same faults. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -18,7 +17,7 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Later requests may still be open at the second cut.
+    // Stop counting 600 ms before the second cut, because later requests may still be open when it happens.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -32,7 +31,6 @@ export const READINGS = {
 
 const under = (strategy: string) => claimsOn<typeof READINGS>({ strategy });
 
-/** The claims that all four strategies have. */
 function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Range | number) {
   const claim = under(strategy);
   return [
@@ -40,26 +38,28 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // Payments stay under CP: one person, refused for 75 of 178 s.
+    // The payment service stays in CP mode, so its one client in Andheri is refused for 75 of 178 s.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
 }
 
 export const CLAIMS = [
-  // One cable is cut, and the route leads through Vashi.
+  // Only one link is cut, so traffic is rerouted through Vashi.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // Refused for 25 of 178 s. In 50 s four people make 100 writes that only Andheri has.
+  // Andheri is refused for 25 of 178 s. In the 50 s of AP mode, its four clients make 100 writes that only its
+  // replica has.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
-  // Refused for 75 of 178 s.
+  // Without a mode switch, Andheri is refused for 75 of 178 s.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // Refused for 10 of 178 s.
+  // Andheri is refused for only 10 of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // A max-register is not checked for linearizability.
+  // This strategy uses a max-register, which is not checked for linearizability, so there is no claim about
+  // violations.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

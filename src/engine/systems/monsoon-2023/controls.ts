@@ -3,7 +3,7 @@ import { mustBeZero } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { hour } from './scenario.ts';
 
-/** In rupees, both assumed. */
+/** Assumed costs, in rupees. */
 const PRICES = { refusal: 20, lostWrite: 300 };
 
 const andheri = { service: 'orders', site: 'andheri' } as const;

@@ -1,6 +1,6 @@
 /**
- * A monsoon night in Mumbai: two cables fail and cut Andheri off, and an operator changes the mode twice.
- * An assumed story, not a record of any outage. One hour of it is 10 s of the run, which starts at midnight.
+ * A fictional monsoon night in Mumbai: two links fail and cut off the Andheri site, and an operator changes the
+ * consistency mode twice. One hour of the story is 10 s of the run, which starts at midnight.
  */
 import type { Micros } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, ms } from '../../scenario/common.ts';
@@ -13,7 +13,7 @@ export const hour = (count: number): Micros => ms(count * 10_000);
 const PLACES = MUMBAI_SITES.map(({ id }) => id);
 const ORDERS = Array.from({ length: 10 }, (_, i) => `order-${i + 1}`);
 
-/** About twice the usual delay. */
+/** Latency that the rain adds to each link, which about doubles the usual delay. */
 const RAIN = ms(20);
 const inRain = ({ latency, ...fibre }: Fibre): Fibre => ({
   ...fibre,
@@ -52,7 +52,7 @@ const person = (
   },
 });
 
-/** Each order is used from three places: its customer's, its kitchen's and its rider's. */
+/** Each order is used from three sites: its customer's, its kitchen's and its rider's. */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);
 
@@ -61,7 +61,7 @@ const customers = PLACES.flatMap((site, place) =>
     person(`${site}-${n}`, site, 'orders', {
       keys: ordersAt(place),
       change: 'add',
-      // Placed, cooked, on its way, delivered.
+      // The four order states: placed, cooked, on its way, delivered.
       payMin: 0,
       payMax: 3,
     }),
@@ -71,7 +71,7 @@ const payers = PLACES.map((site) =>
   person(`payer-${site}`, site, 'pay', { keys: [`wallet-${site}`], payMin: 10, payMax: 100 }),
 );
 
-/** They do nothing by themselves. */
+/** A client without a workload, driven only by interventions. */
 const phone = (id: string, site: string, service: string, key: string): ClientSettings => ({
   id,
   site,
@@ -93,7 +93,10 @@ const decisions = (off: boolean): Setting[] => [
   { path: 'timeline.to-cp.off', value: off },
 ];
 
-/** The time stands for a state that only moves forward. Of four states, orders would reach the last too early. */
+/**
+ * Clients write their send time, as a stand-in for an order status that only advances. With just four statuses,
+ * orders would reach the last one too early.
+ */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },
   { path: `clients.${id}.workload.writesTime`, value: true },

@@ -1,5 +1,5 @@
 import type { Readings } from '../../reading/types.ts';
-import type { Action, Story, TryStep } from '../story.ts';
+import type { Action, SystemStory, TryStep } from '../story.ts';
 import { REFUSED } from './controls.ts';
 import { hour } from './scenario.ts';
 
@@ -16,7 +16,7 @@ export const STORY_READINGS: Readings = {
 const START = 3;
 const NIGHT = { from: hour(START), view: { service: 'orders', key: 'order-1' }, host: 'andheri' };
 
-/** A step by the story's clock. */
+/** `time` is in hours on the story's clock. */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: Math.round(hour(time - START)),
   ...(action && { action }),
@@ -28,7 +28,7 @@ const takeBack = (...ids: string[]): Action => ({
   settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
 });
 
-/** Each try goes on to 12:30, an hour after the repair. */
+/** Each scripted demo runs until 12:30 on the story's clock, an hour after the links are repaired. */
 const night = (id: string, first: Action[], captions: readonly [number, string][]) => ({
   id,
   ...NIGHT,
@@ -42,7 +42,7 @@ const night = (id: string, first: Action[], captions: readonly [number, string][
   ].sort((a, b) => a.after - b.after),
 });
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   clock: { hour: hour(1) },
   tries: [
     night(

@@ -1,15 +1,14 @@
-/** What the wallet, cards and NEFT must show, and why a run comes to such numbers. */
 import type { Filter, Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
 import { CARD, CUT, LIMIT, NORTH, WALLET } from './scenario.ts';
 
-/** Rupees, of one sale. */
+/** Maximum rupees per offline card sale. */
 const FLOOR_LIMIT = 500;
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const inCut = { from: 'partition', to: 'heal' } as const;
-/** Of the crowd, in the north, while that is cut off. */
+/** Requests from background clients in the north during the partition. */
 const cutOff = { ...inCut, client: 'customer-*', site: NORTH };
 const cards = { ...cutOff, service: 'terminals-*' };
 const orders = { ...cutOff, service: 'orders-*' };
@@ -59,7 +58,7 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Each of the three is counted apart: from answers, from balances, and payment by payment.
+  // The three terms are computed independently: from replies, from balances, and per payment.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -74,51 +73,55 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // A city refuses at its limit: of some 440 payments, the few that take one wallet past Rs 300 during the cut.
+  // Of about 440 payments, only a few fail: those during the partition that would exceed a city's Rs 300 limit per
+  // wallet.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
-  // Its own city answers: 1 to 2 ms there, and as much back.
+  // The client's own city replies: 1 to 2 ms each way.
   merged('merge-quick', 'within-5-ms', [0.99, 1]),
   lastWriteWins('lww-answered', 'wallet-availability', 1),
   lastWriteWins('lww-quick', 'within-5-ms', [0.99, 1]),
-  // 300 - 200 - 200.
+  // The two family members each pay Rs 200 from a balance of Rs 300. Both succeed, leaving -100.
   merged('merge-family-paid', 'family-paid', 2),
   merged('merge-family-left', 'family-balance', -100),
-  // The newer clock knows only its own payment.
+  // The later write wins, and includes only its own payment.
   lastWriteWins('lww-family-paid', 'family-paid', 2),
   lastWriteWins('lww-family-left', 'family-balance', 100),
   lastWriteWins('lww-family-lost', 'family-lost-rupees', 200),
-  // Only the south is a majority.
+  // Only the southern side, where Divya is, has a majority.
   majority('cp-divya-paid', 'divya-paid', 1),
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Only 20 are shared across the cut; each has some Rs 380 at 20 s, and two people spend some Rs 180 each.
+  // Few overdrafts: only 20 wallets are used on both sides of the partition. Each has about Rs 380 when it starts,
+  // and two clients spend about Rs 180 each.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // Two cities pay from each.
+  // Only two cities pay from each wallet, so an overdraft cannot exceed one city's limit.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
-  // 20 wallets x 3 payments x Rs 60, less what was declined; some more cross on their way.
+  // Lost rupees: 20 wallets x 3 payments x Rs 60, minus declined payments, plus a few concurrent ones outside the
+  // partition.
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // A fifth of Rs 380 is one payment of Rs 60, seldom two.
+  // A city's share, a fifth of Rs 380, covers one payment of Rs 60, seldom two.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // Most refusals are for want of a share, not of money.
+  // Most refusals are due to an exhausted share, not an insufficient balance.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
-  // 10 terminals x 3 sales, half of them up to the floor limit.
+  // Offline sales: 10 terminals x 3 sales, half of them small enough to approve offline.
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // 500 - 400 < 300, and 300 is below the floor limit.
+  // After a sale of Rs 400 from Rs 500, the balance cannot cover a second sale of Rs 300, but the terminal
+  // approves it offline because it is below the floor limit.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
   merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
-  // The first batch after the repair is that of 60 s.
+  // The first batch after the partition heals is at 60 s.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
-  // Hints for an absent replica go out once it is heard again.
+  // Replicas converge within a second, because hints are sent as soon as their owner is heard from again.
   merged('all-agree', 'convergence', [0, 1000]),
   merged('merge-unexplained', 'unexplained-rupees', 0),
   lastWriteWins('lww-unexplained', 'unexplained-rupees', 0),

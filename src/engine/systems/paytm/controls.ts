@@ -5,7 +5,7 @@ import { ACCOUNT, CARD, WALLET } from './scenario.ts';
 
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
-/** `service` keeps the accounts, and people pay at `asked`. */
+/** `service` holds the accounts; `asked` is the service that clients send payments to. */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;
   return {

@@ -6,7 +6,8 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const PAYTM: SystemRecord = {
   scenario: paytm,
-  // Cards and NEFT are the same whatever the wallet does.
+  // A variant with only the wallet service, since cards and bank transfers (NEFT) do not depend on the wallet's
+  // strategy.
   variants: { wallet: { only: { service: 'wallet' } } },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,

@@ -1,10 +1,10 @@
 /**
- * A wallet like Paytm's that answers in a partition up to a limit: a simplified model, not affiliated. Five
- * cities have one machine each. Beside the wallet, on the same network, run two other ways to pay: cards, whose
- * terminals may approve small amounts offline, and NEFT, whose orders wait for the next batch. Real NEFT debits
- * the payer at once and batches only the settlement between banks; here the debit waits for the batch too.
+ * A simplified, unaffiliated model of a wallet like Paytm's, which approves payments up to a limit during a
+ * partition. Five cities have one host each. Two other payment methods share the network: cards, whose terminals
+ * may approve small amounts offline, and NEFT, whose orders wait for the next batch. Real NEFT debits the payer at
+ * once and batches only the interbank settlement; here the debit waits for the batch too.
  *
- * Cables are modelled so that no detour beats a direct one.
+ * Link latencies are chosen so that no detour beats a direct link.
  */
 import { SECOND } from '../../model.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -17,7 +17,7 @@ import type {
   Site,
 } from '../../scenario/types.ts';
 
-/** In a ring: neighbours share wallets. */
+/** The sites are ordered as a ring, in which neighbouring cities share wallets. */
 const SITES: readonly Site[] = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },
   { id: 'delhi', lon: 77.209, lat: 28.6139 },
@@ -25,11 +25,11 @@ const SITES: readonly Site[] = [
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
 ];
-/** Each machine is called by its city. */
+/** Also the host ids: each host is named after its city. */
 const CITIES = SITES.map(({ id }) => id);
 export const NORTH: readonly string[] = ['mumbai', 'delhi'];
 
-/** One way, in ms. */
+/** `time` is the one-way latency in ms. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],
@@ -48,13 +48,13 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** Rupees that a city may approve of one wallet before all others have confirmed them. */
+/** Maximum rupees that a city may approve from one wallet before all other cities have confirmed them. */
 export const LIMIT = 300;
-/** Stands for NEFT's half hour. */
+/** Stands for NEFT's half-hour batch interval. */
 export const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
-/** Kabir's and Divya's, and what is in them. */
+/** The keys shared by the two named clients, Kabir and Divya, and their wallet's initial balance. */
 export const WALLET = 'wallet';
 export const CARD = 'cards:family';
 export const ACCOUNT = 'neft:family';
@@ -65,7 +65,7 @@ const IN_EACH_ACCOUNT = 20_000;
 
 type Way = 'wallet' | 'cards' | 'neft';
 
-/** Which service a person asks in a city. */
+/** The service that a client in `city` sends payments to. */
 const doorOf = (way: Way, city: string): string =>
   ({ wallet: 'wallet', cards: `terminals-${city}`, neft: `orders-${city}` })[way];
 
@@ -75,11 +75,11 @@ const person = (id: string, way: Way, city: string): ClientSettings => ({
   service: doorOf(way, city),
   host: city,
   access: { kind: 'uniform', min: ms(1), max: ms(2) },
-  // A terminal waits 2 s for the issuer.
+  // Card clients get a longer deadline, because the terminal itself waits 2 s for the issuer.
   deadline: way === 'cards' ? 5 * SECOND : 2 * SECOND,
 });
 
-/** From south to north, as their phones stand beside the map. */
+/** The two named clients from south to north, the order in which their phones appear beside the map. */
 const FAMILY = [
   ['divya', 'bengaluru'],
   ['kabir', 'delhi'],
@@ -113,7 +113,7 @@ const CROWD: readonly ClientSettings[] = [
 
 const CLIENTS = [...PHONES, ...CROWD];
 
-/** The keys of all who ask one of these services. */
+/** Initial balances of the keys used by the clients of these services. */
 const keysAt = (services: readonly string[], balance: (key: string) => number) =>
   Object.fromEntries(
     CLIENTS.filter(({ service }) => services.includes(service))
@@ -121,7 +121,7 @@ const keysAt = (services: readonly string[], balance: (key: string) => number) =
       .map((key) => [key, balance(key)]),
   );
 
-/** Where the money is: kept by a majority of all five. */
+/** The service that holds the accounts, replicated by Raft over all five cities. */
 const books = (way: Way, keys: KeySettings): ServiceSettings => ({
   mode: 'cp',
   hosts: CITIES,
@@ -133,7 +133,7 @@ const books = (way: Way, keys: KeySettings): ServiceSettings => ({
   raft: ELECTIONS,
 });
 
-/** What a city that is cut off must answer by itself, one machine with a journal keeps. */
+/** One single-host service per city, so that a city can still accept payments when cut off. */
 const doors = (way: Way, keys: KeySettings): Record<string, ServiceSettings> =>
   Object.fromEntries(
     CITIES.map((city) => [

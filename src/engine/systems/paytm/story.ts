@@ -1,8 +1,7 @@
-/** What there is to try with the wallet, a card and NEFT, and how a run is summed up. */
 import type { Filter, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
-import type { Ending, Story, TryStep } from '../story.ts';
+import type { Ending, SystemStory, TryStep } from '../story.ts';
 import { ACCOUNT, CARD, CUT, NORTH_OFF, WALLET, pays } from './scenario.ts';
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
@@ -40,11 +39,11 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** Otherwise time would slow down whenever a sale or an order is sent again. */
+/** Without a fixed speed, playback would slow down whenever a sale or an order is retried. */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
-/** Every service has a leader by then, and nobody else pays for a while. */
+/** The wallet demos start at 2 s, when every service has a leader and no other client will pay for a while. */
 const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
 
 const FAMILY: readonly Ending[] = [
@@ -61,7 +60,10 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-/** Divya pays once the south has had the time to elect a leader, if it needs one. */
+/**
+ * A demo in which both named clients pay. Divya pays once the southern side has had time to elect a leader, if it
+ * needs one.
+ */
 const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   id,
   ...WALLETS,
@@ -75,7 +77,7 @@ const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   endings: FAMILY,
 });
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     bothPay('both'),
     bothPay('later-wins', under('later-wins')),
@@ -110,7 +112,7 @@ export const STORY: Story = {
     },
     {
       id: 'neft',
-      // Her order goes with the batch of 10 s, his with that of 20 s.
+      // Divya's order is settled in the batch at 10 s, Kabir's in the batch at 20 s.
       from: ms(6000),
       view: { service: 'neft', key: ACCOUNT },
       host: 'delhi',
@@ -137,7 +139,7 @@ export const STORY: Story = {
         step(0, { kind: 'speed', factor: 4 }),
         cut,
         step((CUT.to - CUT.from) / 1000, repair, 'try.crowd.1'),
-        // The batch of 60 s pays the last orders.
+        // The batch at 60 s pays the last orders.
         step(36_000),
       ],
       endings: WALLET_ENDINGS,

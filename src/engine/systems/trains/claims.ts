@@ -1,4 +1,3 @@
-/** What the boards must show, and why a run comes to such numbers. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -11,9 +10,12 @@ const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
 const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
-/** Long enough to notice the cut, or to choose a new leader. */
+/**
+ * Selects northern requests from 500 ms into the partition on, which leaves time to detect it or to elect a new
+ * leader.
+ */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/** Where a new leader may be needed. */
+/** Selects requests only from 1 s into the partition on, because a leader election may be needed first. */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
@@ -53,36 +55,35 @@ const AFTER_HEAL = { at: CUT.to + ms(1000) };
 
 export const CLAIMS = [
   wholeCp('whole-cp-answered', 'read-availability', 1),
-  // A read asks a majority.
   wholeCp('whole-cp-behind', 'stale-reads', 0),
   wholeAp('whole-ap-answered', 'read-availability', 1),
   wholeAp('whole-ap-slowest', 'slowest-read', [0, 5]),
-  // An announcement takes 8 to 24 ms to the other boards: 0.1 such looks each, and 11 of them.
+  // Few stale reads: an announcement reaches the other boards in 8 to 24 ms, so each of the 11 announcements
+  // causes about 0.1.
   wholeAp('whole-ap-behind', 'stale-reads', [0, 6]),
-  // 8 people, 19.5 s, a look every 2.5 s.
+  // Expected requests: 8 passengers × 19.5 s ÷ one read every 2.5 s.
   cutCp('cut-cp-north-asked', 'north-requests', [50, 75]),
-  // Two of five replicas are no majority.
   cutCp('cut-cp-north-answered', 'north-ok', 0, BEFORE_HEAL),
-  // If the leader was in the north, a new one is there within a second.
+  // If the leader was in the north, the south elects a new one within a second.
   cutCp('cut-cp-south-answered', 'south-availability', [0.88, 1]),
   cutAp('cut-ap-north-answered', 'north-availability', 1),
-  // From the first announcement after the cut on, which comes 0 to 6 s later.
+  // Reads are stale from the first announcement after the cut, which comes 0 to 6 s into the partition.
   cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
   cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
-  // 10 of 20 s.
+  // The boards refuse reads once their data may be 10 s old (`darkAfter`), so they answer for half of the 20 s
+  // partition.
   cutBounded('dark-north-answered', 'north-availability', [0.35, 0.65]),
   cutBounded('dark-north-oldest', 'north-age', [0, 10_000]),
   cutBounded('dark-older-than-told', 'age-violations', 0),
   cutAp('platform-ap-taken', 'platform-ok', 2),
-  // The newer clock wins.
   cutAp('platform-ap-six', 'boards-with-6', 5, AFTER_HEAL),
   cutAp('platform-ap-lost', 'platform-4-lost', 1),
-  // The station master is with two of five.
+  // One platform write fails, because its client (the station master) is on the minority side.
   cutCp('platform-cp-refused', 'platform-failed', 1),
   cutCp('platform-cp-four', 'boards-with-4', 5, AFTER_HEAL),
-  // Three of five go on, with a new leader if need be.
+  // The majority side (three of five replicas) keeps answering, after an election if needed.
   controlCp('control-cp-answered', 'from-dadar-availability', 1),
   controlCp('control-cp-behind', 'from-dadar-stale-reads', 0),
-  // The control room is with two of five.
+  // No announcement succeeds, because the control room that sends them is on the minority side.
   controlCp('control-cp-announced', 'announcements-ok', 0, BEFORE_HEAL),
 ];

@@ -17,7 +17,7 @@ export const TRAINS: SystemRecord = {
   scenario: trains,
   variants: {
     whole: { timeline: [] },
-    // Two who cannot hear each other say where the train comes in.
+    // Clients on both sides of the partition write the train's platform number.
     cut: {
       timeline: [
         ...trains.timeline,

@@ -1,9 +1,7 @@
 /**
- * Station boards on Mumbai's Western line: a board and a copy at five stations, and one cable along the
- * track, so that one cut parts the line. Nobody pays here; people look up.
- *
- * 8 ms a piece are modelled: Churchgate to Borivali takes 32, within the 15 to 40 that are assumed
- * between two zones of Mumbai.
+ * Five station boards on Mumbai's Western line, one replica each, linked in a chain so that any cut is a
+ * partition. At 8 ms per link, Churchgate to Borivali takes 32 ms, within the 15 to 40 ms assumed between two
+ * zones of Mumbai.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -19,7 +17,7 @@ const HOSTS = STATIONS.map(({ id }) => id);
 export const NORTH = 'dadar-andheri';
 export const CONTROL = 'mumbai-central-dadar';
 
-/** Who stands at a station uses its own board. */
+/** A client that connects to the replica at its own station. */
 const at = (station: string, id: string, more: Partial<ClientSettings>): ClientSettings => ({
   id,
   site: station,
@@ -30,7 +28,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
   ...more,
 });
 
-/** By hand, beside what the control room sends by itself. */
+/** The announcing client that the user drives. The control room is a separate client that announces automatically. */
 export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
@@ -51,7 +49,7 @@ const passengers = HOSTS.flatMap((station) =>
   ),
 );
 
-/** How many minutes the next fast train is away, whatever the boards said before. */
+/** Blind writes of the minutes until the next fast train. */
 const announces: Workload = {
   kind: 'open-loop',
   keys: ['expected'],
@@ -75,7 +73,6 @@ const part = (id: string, fibres: string[], south: number): NamedCut => ({
 
 const MODE = 'services.boards.mode';
 
-/** What a board that is cut off may do. */
 const strategies: NonNullable<Scenario['strategies']> = {
   wait: [{ path: MODE, value: 'cp' }],
   guess: [{ path: MODE, value: 'ap' }],

@@ -1,8 +1,7 @@
-/** What there is to try with the boards, and how a run of them is summed up. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
-import type { Story } from '../story.ts';
+import type { SystemStory } from '../story.ts';
 import { CONTROL, NORTH } from './scenario.ts';
 
 const reads = { operation: 'read', unit: 'count' } as const;
@@ -28,9 +27,9 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** By then a new time has been announced on the other side. */
+/** Delay in ms after the cut, long enough for the other side of the partition to have announced a new arrival time. */
 const LATER = 7000;
-/** The two boards in the north know by then that they are alone. */
+/** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
 const NOTICED = 300;
 
 const BOARDS = {
@@ -39,7 +38,7 @@ const BOARDS = {
   host: 'borivali',
 } as const;
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     { id: 'wait', ...BOARDS, steps: [cut(NORTH), step(NOTICED, kabirReads, 'try.wait.1')] },
     {
@@ -58,7 +57,7 @@ export const STORY: Story = {
         step(0, { kind: 'strategy', name: 'say-how-old' }),
         cut(NORTH),
         step(LATER, kabirReads, 'try.say-how-old.1'),
-        // Ten seconds after the cut nothing is new enough, on either side: each may have announced something.
+        // Ten seconds after the cut both sides refuse reads, since either may have missed a write on the other.
         step(11_500, kabirReads, 'try.say-how-old.2'),
       ],
       endings: [{ say: 'end.bounded' }],

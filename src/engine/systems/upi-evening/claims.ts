@@ -1,21 +1,20 @@
-/** What the festival evening must show, and why a run comes to such numbers. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
-import { addressOf, bankOf } from '../upi/scenario.ts';
+import { addressOf, bankServiceOf } from '../upi/scenario.ts';
 import { CUT } from './scenario.ts';
 
 const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
-/** Between Mumbai and Delhi, from the first Pending to a little beyond the repair. */
+/** Payments between the unaffected banks, from when the first payment times out until 10 s after the heal. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
 
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
   'bystander-availability': { measure: 'availability', ...bystanders, unit: 'share' },
-  // Just above 50: of two middle values the upper, as the page prints it.
+  // 50.001 picks the upper of two middle values, matching the median that the page shows.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'timed-out': { measure: 'requests', ...timedOut, unit: 'count' },
   'timed-out-since-cut': { measure: 'requests', ...timedOut, from: 'partition', unit: 'count' },
@@ -26,7 +25,7 @@ export const READINGS = {
     unit: 'count',
   },
   'last-resolved': { measure: 'completionTime', ...timedOut, since: 'heal', unit: 'ms' },
-  'in-doubt': { measure: 'prepared', participant: bankOf('bengaluru'), unit: 'count' },
+  'in-doubt': { measure: 'prepared', participant: bankServiceOf('bengaluru'), unit: 'count' },
   refunded: { measure: 'requests', calls: ['take', 'undo'], unit: 'count' },
   'money-created': { measure: 'moneyCreated', unit: 'rupees' },
 } as const satisfies Readings;
@@ -38,7 +37,7 @@ const cutUnder = (strategy: string) => on({ strategy });
 const wholeUnder = (strategy: string) => on({ variant: 'whole', strategy });
 const lostUnder = (strategy: string) => on({ variant: 'answers-lost', strategy });
 
-/** Nobody pays after 150 s, and a phone waits 15 s. */
+/** By 165 s every payment has ended: the last starts at 150 s, and the client deadline is 15 s. */
 const ALL_FINISHED = { at: ms(165_000) };
 const BYSTANDERS_FINISHED = { at: bystanders.to + ms(15_000) };
 const IN_THE_CUT = { at: ms(90_000) };
@@ -46,41 +45,50 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // Three commits of 24 to 28 ms, two calls, and 5 ms of work for each of nine inputs, 12 times a second.
+  // A payment takes three commits of 24 to 28 ms, two calls to banks, and 5 ms of service time for each of nine
+  // messages, at a load of 12 payments/s.
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // 8 a second touch the bank that is cut off for 30 s. A silent bank is asked again 6 + 5 s after the first
-  // time, within the phone's 15 s: what begins in the last 11 s of the cut is not Pending. 8 x 19.
+  // 8 payments/s involve the bank that is cut off for 30 s. The payment switch retries 11 s after a call, within
+  // the 15 s client deadline, so payments from the partition's last 11 s do not time out. That leaves 8 × 19.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // That bank is the payee's in half of them; where it is the payer's, the money comes back.
+  // About half of the timed-out payments are paid in the end: those in which the cut-off bank is the payee's
+  // rather than the payer's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // Asked just before the repair, 15 s after it fell silent; the next time is 20 s later.
+  // Worst case: the switch retries just before the heal, 15 s after the bank fell silent, and its next retry is 20
+  // s later.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
-  // In the middle of the trouble, too: what is taken and not given is on its way.
+  // No money is created even during the partition, because money debited but not yet credited counts as in
+  // transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
   cut('rule-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // Some four checks each: an eighth more work.
+  // With backoff, clients make about four status checks per pending payment, which adds only an eighth to the
+  // load.
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // Over a hundred wait, and ask twice a second: more than a second of work in each.
+  // Over 100 clients with pending payments poll twice a second, which overloads the payment switch.
   cutUnder('storm')('storm-others', 'bystander-availability', [0, 0.7], BYSTANDERS_FINISHED),
-  // Some 60 wait: their checks just about fill the leader, so runs differ widely. Measured, not derived.
+  // Polls from about 60 clients with pending payments nearly saturate the leader, so runs vary widely. The range
+  // was measured, not derived.
   cutUnder('storm-breaker')('storm-breaker-others', 'bystander-availability', [0.45, 1], {
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
   }),
-  // 8 a second until the first silence is noticed, after 6 s, and then one trial at a time.
+  // 8 payments/s get through until the first timeout at 6 s; after that the circuit breaker allows only one trial
+  // payment at a time.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
-  // Without a "ready" it is off after 6 s, whatever the bank says later.
+  // No client times out: without a yes vote the coordinator aborts after 6 s, whatever the bank replies later.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // 8 a second x 140 ms: the way to the switch, a commit for each bank's "ready", queues, and the way back.
+  // About one payment is in doubt at the cut: 8 payments/s × the 140 ms that a bank stays prepared (its vote's
+  // trip to the switch, a commit per vote, queueing and the trip back).
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // 4 a second are given to that bank's people, unheard, for 30 s: Rs 255 each, and returned as well.
+  // For 30 s, 4 payments/s of Rs 255 each are credited, lose their reply, and are also refunded.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('two-phase')('lost-two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // 8 asked, 5 done, for 60 s: some 165 declined, half of them after the payer's bank has taken the money.
+  // 8 requests/s against a bank's capacity of 5, for 60 s: about 165 are declined. Half of those were already
+  // debited and are refunded.
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];

@@ -1,16 +1,15 @@
-/** The banks and the switch of `upi`, with a crowd of customers, a rush and a partition. */
+/** The `upi` topology with many background customers, a traffic spike and a partition. */
 import { SECOND } from '../../model.ts';
 import type { Scenario, Workload } from '../../scenario/types.ts';
 import { BANKS, BANK_LINE, CHECKS, addressOf, network } from '../upi/scenario.ts';
 import type { BankCity } from '../upi/scenario.ts';
 
-/** Customers of each bank on a festival's evening. */
+/** Customers per bank. */
 const CROWD = 80;
 const crowdNames = BANKS.flatMap((city) =>
   Array.from({ length: CROWD }, (_, i) => [`${city}-${i + 1}`, city] as const),
 );
 
-/** Everybody pays people of the other two banks. */
 const paysOthers = (name: string, city: BankCity): Workload => ({
   kind: 'open-loop',
   keys: [addressOf(name, city)],
@@ -27,7 +26,7 @@ const paysOthers = (name: string, city: BankCity): Workload => ({
 
 export const CUT = { from: 70 * SECOND, to: 100 * SECOND };
 
-/** The bank of Bengaluru is out of reach for half a minute, while people pay ten times as much as usual. */
+/** The Bengaluru bank is partitioned for 30 s while traffic is ten times the usual. */
 export const upiEvening: Scenario = {
   ...network('upi-evening', 300 * SECOND, crowdNames, CHECKS.rule, paysOthers),
   timeline: [

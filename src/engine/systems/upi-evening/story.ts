@@ -1,15 +1,14 @@
-/** What there is to try on the festival evening, and how a run is summed up. */
 import type { Micros } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { pause, step } from '../story.ts';
-import type { Story } from '../story.ts';
+import type { SystemStory } from '../story.ts';
 import { MEERA, MONEY_ENDINGS, pays } from '../upi/story.ts';
 import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-/** From the switch's first timeout on. */
+/** Payments between the unaffected banks, from the payment switch's first timeout on. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 
 export const STORY_READINGS: Readings = {
@@ -35,7 +34,7 @@ export const STORY_READINGS: Readings = {
 };
 
 const BEGINS = CUT.from - ms(8000);
-/** From a time of the run to milliseconds of the try. */
+/** Converts simulated time to milliseconds since the start of the demonstration. */
 const at = (time: Micros): number => (time - BEGINS) / 1000;
 const [CUT_AT, HEALED_AT] = [at(CUT.from), at(CUT.to)];
 const FIRST_PENDING = CUT_AT + 15_000;
@@ -47,7 +46,7 @@ const over = step(HEALED_AT + 20_000);
 
 const EVENING = { from: BEGINS, view: MEERA, host: 'bank-bengaluru-1' };
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     {
       id: 'evening',

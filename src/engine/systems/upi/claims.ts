@@ -1,4 +1,3 @@
-/** What payments between banks must show, and why a run comes to such numbers. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -11,14 +10,14 @@ export const READINGS = {
 
 const onOne = claimsOn<typeof READINGS>;
 const twoPhase = (variant: string) => onOne({ variant, strategy: 'two-phase' });
-/** No bank holds the money any longer. */
 const RELEASED = { at: { reading: 'prepared', equals: 0, every: ms(10) } };
 
 export const CLAIMS = [
-  // An election takes 0.4 to 0.8 s, rarely twice more.
+  // A new coordinator releases the held money within 3 s: an election takes 0.4 to 0.8 s, and rarely up to two
+  // more are needed.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
-  // One machine has no successor.
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // The counter-run of "no Pending is left".
+  // Control case: if the only coordinator never returns, a payment does stay pending, which shows that the metric
+  // can detect it.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

@@ -9,7 +9,6 @@ const PAID_AT = ms(3000);
 const payment = { ...pays('meera', 'divya'), at: PAID_AT };
 
 const ALONE = 'switch-mumbai';
-/** The switch on one machine, with a journal. */
 const alone = [
   { path: 'services.switch.hosts', value: [ALONE] },
   { path: 'services.switch.raft.checkQuorum', value: false },

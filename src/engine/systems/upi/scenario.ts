@@ -1,7 +1,7 @@
 /**
- * Payments between banks, inspired by what is public about UPI; a simplified model, not affiliated. Three banks
- * keep accounts, each at one place; a switch at three sites remembers how far each payment came. Cables between
- * the five cities are modelled so that no detour beats a direct one.
+ * Interbank payments: a simplified model based on public information about UPI, not affiliated with it. Three
+ * single-site banks hold the accounts; a switch replicated at three sites logs each payment's progress. Link
+ * latencies are chosen so that no detour beats a direct link.
  */
 import { SECOND } from '../../model.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -22,7 +22,7 @@ const CITIES: readonly Site[] = [
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
 ];
-/** One way, in ms. */
+/** `time` is the one-way latency in milliseconds. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],
@@ -38,21 +38,21 @@ const SWITCH = ['mumbai', 'hyderabad', 'chennai'] as const;
 export const BANKS = ['mumbai', 'delhi', 'bengaluru'] as const;
 export type BankCity = (typeof BANKS)[number];
 
-export const bankOf = (city: BankCity): string => `bank-${city}`;
+export const bankServiceOf = (city: BankCity): string => `bank-${city}`;
 const machinesOf = (bank: string): string[] => [1, 2, 3].map((n) => `${bank}-${n}`);
-/** Drawn beside its city. */
+/** Offsets a bank's coordinates so that the map draws it beside its city. */
 const beside = (degrees: number): number => Number((degrees + 0.4).toFixed(4));
 
 const bankSites = BANKS.map((city): Site => {
   const { lon, lat } = CITIES.find(({ id }) => id === city)!;
-  return { id: bankOf(city), lon: beside(lon), lat: beside(lat) };
+  return { id: bankServiceOf(city), lon: beside(lon), lat: beside(lat) };
 });
 
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
-/** Of the switch, for one input. */
+/** The payment switch's processing time per message. */
 const WORK = ms(5);
 
-/** Which machine of the switch is the nearest to a city. */
+/** Each city's nearest switch host, with the access latency range in milliseconds. */
 const DOOR: Readonly<
   Record<BankCity, { readonly host: string; readonly min: number; readonly max: number }>
 > = {
@@ -61,10 +61,10 @@ const DOOR: Readonly<
   bengaluru: { host: 'switch-chennai', min: 8, max: 11 },
 };
 
-/** A phone has its answer within this time (NPCI circular, April 2025). */
+/** UPI's response time limit (NPCI circular, April 2025). */
 const DEADLINE = 15 * SECOND;
 
-export const addressOf = (name: string, city: BankCity): string => `${bankOf(city)}:${name}`;
+export const addressOf = (name: string, city: BankCity): string => `${bankServiceOf(city)}:${name}`;
 
 function customer(id: string, city: BankCity, workload?: Workload): ClientSettings {
   const { host, min, max } = DOOR[city];
@@ -92,18 +92,20 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
     customers.flatMap(([name, at]) => (at === city ? [[addressOf(name, at), balance]] : [])),
   );
 
-/** How phones ask what became of a payment that is Pending. */
+/** Schedules on which clients poll the status of a Pending payment. */
 export const CHECKS = {
-  // Reported of NPCI's circular of April 2025: the first after 90 s, three at most. 180 and 360 s are our choice.
+  // The official schedule (NPCI circular of April 2025, as reported): first check after 90 s, three at most. The
+  // times of the other two, 180 and 360 s, are our assumption.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
-  // As banks did on 12 April 2025 (NPCI's report of that outage).
+  // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (according to NPCI's
+  // report).
   storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
 } as const satisfies Record<string, Checks>;
 
 /**
- * Opens after five timeouts in a row, and allows one trial 5 s after the last. Payments under way still call the
- * bank and time out, so the first trial comes later than 5 s after it opens.
+ * The circuit breaker opens after five timeouts in a row, and allows one trial 5 s after the latest timeout.
+ * Payments under way keep timing out, so the first trial comes more than 5 s after it opens.
  */
 export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 
@@ -130,7 +132,9 @@ export const BANK_LINE = ['bank-bengaluru-line'];
 const BANK = machinesOf('bank-bengaluru');
 const HOSTS: Host[] = [
   ...SWITCH.map((site) => ({ id: `switch-${site}`, site })),
-  ...BANKS.flatMap((city) => machinesOf(bankOf(city)).map((id) => ({ id, site: bankOf(city) }))),
+  ...BANKS.flatMap((city) =>
+    machinesOf(bankServiceOf(city)).map((id) => ({ id, site: bankServiceOf(city) })),
+  ),
 ];
 const MUMBAI = ['switch-mumbai', ...machinesOf('bank-mumbai')];
 const allBut = (some: readonly string[]): string[] =>
@@ -139,10 +143,13 @@ const SIDES = [
   { name: 'bank-bengaluru', hosts: BANK },
   { name: 'all-others', hosts: allBut(BANK) },
 ];
-/** The bank of Bengaluru hears everybody, and nobody hears it. */
+/** A one-way partition: the Bengaluru bank receives requests, but its replies are lost. */
 export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
 
-/** The friends, and beside them a crowd whose members pay by this workload. */
+/**
+ * Builds the scenario with the three named customers, plus background customers who pay according to the given
+ * workload.
+ */
 export const network = (
   name: string,
   duration: number,
@@ -157,7 +164,9 @@ export const network = (
   sites: [...CITIES, ...bankSites],
   fibres: [
     ...CABLES.map(([a, b, time]) => cable(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5))),
-    ...BANKS.map((city) => cable(`${bankOf(city)}-line`, city, bankOf(city), ms(1), ms(1))),
+    ...BANKS.map((city) =>
+      cable(`${bankServiceOf(city)}-line`, city, bankServiceOf(city), ms(1), ms(1)),
+    ),
   ],
   hosts: HOSTS,
   services: {
@@ -174,10 +183,10 @@ export const network = (
     },
     ...Object.fromEntries(
       BANKS.map((city) => [
-        bankOf(city),
+        bankServiceOf(city),
         {
           mode: 'cp' as const,
-          hosts: machinesOf(bankOf(city)),
+          hosts: machinesOf(bankServiceOf(city)),
           initial: { ...accountsAt(city, FRIENDS, 5000), ...accountsAt(city, crowd, 10_000) },
           keys: { 'bank-': { kind: 'account' as const } },
         },

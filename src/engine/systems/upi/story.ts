@@ -1,10 +1,9 @@
-/** What there is to try with one payment between banks, and how a run is summed up. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { oneWayCutBlock } from '../../scenario/one-way.ts';
 import { pause, step } from '../story.ts';
-import type { Ending, Story } from '../story.ts';
-import { ANSWERS_LOST, BANK_LINE, addressOf, bankOf, upi } from './scenario.ts';
+import type { Ending, SystemStory } from '../story.ts';
+import { ANSWERS_LOST, BANK_LINE, addressOf, bankServiceOf, upi } from './scenario.ts';
 
 const HOMES = { meera: 'mumbai', divya: 'bengaluru' } as const;
 type Friend = keyof typeof HOMES;
@@ -25,14 +24,14 @@ const payments = { operation: 'write' } as const;
 const balanceOf = (friend: Friend) =>
   ({
     measure: 'stored',
-    service: bankOf(HOMES[friend]),
+    service: bankServiceOf(HOMES[friend]),
     key: accountOf(friend),
     unit: 'rupees',
   }) as const;
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
-  // Just above 50: of two middle values the upper.
+  // The median: percentile 50.001 picks the upper of two middle values.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
@@ -45,7 +44,10 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-/** None of them holds while a bank is down. */
+/**
+ * Closing sentences on whether money was conserved. None applies while a bank is down, since the total is then
+ * unknown.
+ */
 export const MONEY_ENDINGS: readonly Ending[] = [
   { if: [['money-created', 'is', 0]], say: 'end.money-conserved', continues: true },
   { if: [['money-created', '>=', 1]], say: 'end.money-created', continues: true },
@@ -58,14 +60,14 @@ const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: BANK_LINE });
 const repair = { kind: 'repair' } as const;
 const TAP = 500;
-/** The phone has given up waiting, and its first check is answered. */
+/** A pause at the time when the client has timed out and its first status check has been answered. */
 const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
-/** Every service has a leader by then. */
+/** Starts at 3 s, when every service has elected a leader. */
 const ONE = { from: ms(3000), view: MEERA, host: 'bank-bengaluru-1' };
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     {
       id: 'way',
@@ -80,7 +82,7 @@ export const STORY: Story = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // The switch asks again 21 s after the tap, and the phone a second later.
+        // The switch retries 21 s after the payment starts, and the client polls a second later.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

@@ -1,4 +1,4 @@
-/** A faster network lowers what CP costs in latency, and nothing of what it costs in a partition. */
+/** Claims that a faster network lowers the latency cost of CP, but not its loss of availability in a partition. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -35,16 +35,16 @@ const wholeAp = (strategy: string) => on({ variant: 'whole-ap', strategy });
 const cutCp = (strategy: string) => on({ strategy });
 const cutAp = (strategy: string) => on({ variant: 'ap', strategy });
 
-/** Within 10 %, in whole nanoseconds. */
+/** A range of ±10 % around `time` (in ms), rounded to whole nanoseconds. */
 const about = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
-/** 39 of 59 s. */
+/** Availability of a site that is refused throughout the partition: 39 of the 59 s of traffic lie outside it. */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
-/** The other 33 to 35 % of Delhi's 2,950 requests. */
+/** The 33 to 35 % of Delhi's 2,950 requests that fall within the partition. */
 const THOUSAND: Range = [970, 1035];
-/** No run has more requests than the upper end. */
+/** Means "at least 800": the upper bound exceeds any run's request count. */
 const AT_LEAST_800: Range = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
@@ -55,19 +55,22 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // Legs of 1 µs: 4 to the replica and back, and under CP 6 more for the leader and 6 for its majority.
+  // Each network hop takes 1 µs. A payment needs 4 hops to its replica and back; CP adds 6 to reach the leader and
+  // 6 for its majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
-  // A faster radio does not shorten the way between cities; straighter fibre does.
+  // CP's extra latency comes from the distance between cities, so a faster mobile radio does not reduce it, but
+  // straighter fibre does.
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A leader that is not on the shortest link makes both round trips longer: by 5 ms each, and by 3.
+  // A leader that is not on the shortest link adds 5 ms (`radio`) or 3 ms (`straight`) to both round trips.
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A slow phone gives replication time: to one phone and from the next is 36 ms, between cities 26.
+  // Slow client links hide replication lag: a reply plus the next request take 36 ms, but replication only 26 ms,
+  // so no read is stale.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),
@@ -82,11 +85,12 @@ export const CLAIMS = [
   ]),
   cutCp('nothing')('nothing-cp-gain', 'delhi-above-today', [-0.01, 0.01]),
 
-  // Routes take 0.2 s to learn of the cut.
+  // Delhi stays almost fully available: rerouting over the satellite links after the cut takes only 0.2 s.
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
-  // One round trip takes 480 ms, and the deadline is 250.
+  // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // All or nothing in each run: a leader in Delhi is still heard, late, and is seldom replaced.
+  // In each run the south gets nearly all its answers or none. It gets none if the leader is in Delhi, which is
+  // seldom replaced because its heartbeats still get through.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

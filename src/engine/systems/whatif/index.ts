@@ -8,7 +8,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 const AP = { path: 'services.main.mode', value: 'ap' };
 const WHOLE = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
 
-/** Its election timer has run out at the start, so it becomes the first leader. */
+/** Makes `host` the first leader by starting it with an expired election timer. */
 const leader = (host: string) => ({
   path: `services.main.raft.start.${host}.elapsed`,
   value: ms(800),

@@ -1,13 +1,13 @@
 /**
- * The map `india` with delays that shrink from today's to nothing, and Delhi cut off from 10 s to 30 s.
- * Each strategy is one network; the mode is chosen beside it. Processing takes no time in any of them.
+ * The `india` topology with latencies from today's down to zero, and Delhi cut off from 10 s to 30 s. Each
+ * strategy selects one network technology; the consistency mode is chosen separately. Service time is always zero.
  */
 import type { Micros } from '../../model.ts';
 import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
 import { INDIA_CUTS, INDIA_FIBRES, india } from '../../scenario/library/india.ts';
 import type { Scenario, Setting } from '../../scenario/types.ts';
 
-/** The first of the crowd's wallets. */
+/** The first of the background clients' wallets. */
 const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
@@ -29,9 +29,9 @@ const between = (path: string, min: Micros, max = min): Setting[] => [
 const delay = (fibre: string, min: Micros, max = min): Setting[] =>
   between(`fibres.${fibre}.latency`, min, max);
 
-/** A 4G phone, assumed. */
+/** Assumed access latency of a 4G phone. */
 const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
-/** They share a wallet of the crowd, and do nothing by themselves. */
+/** User-driven clients with no workload, sharing one of the background clients' wallets. */
 const PHONES = india.clients.slice(0, 2).map((one) => ({ ...one, key: WALLET, access: PHONE }));
 const access = (min: Micros, max = min): Setting[] =>
   ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
@@ -83,7 +83,7 @@ export const whatif: Scenario = {
       ...delay('mumbai-bengaluru', 4200),
       ...delay('delhi-bengaluru', 8700),
     ],
-    // The engine's smallest step; no physics allows it.
+    // Every link takes 1 µs, the engine's smallest time step. This is physically impossible.
     nothing: [...access(1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
     'low-satellites': SATELLITES_STAY_UP,
     // Geostationary: 35,786 km up and down again take 239 ms.
@@ -91,7 +91,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Entanglement gives two cities the same coin toss and no message. A toss can only choose who decides.
+    // Quantum entanglement gives two cities a shared coin toss but carries no message. All it can do is pick which
+    // city is the sole voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

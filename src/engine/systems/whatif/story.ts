@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
-import type { Action, Story } from '../story.ts';
+import type { Action, SystemStory } from '../story.ts';
 import { DELHI_SATELLITES } from './scenario.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
@@ -16,10 +16,10 @@ export const STORY_READINGS: Readings = {
 const network = (name: string): Action => ({ kind: 'strategy', name });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 
-/** Two seconds before the storm cuts Delhi off. */
+/** The demo starts two seconds before the scripted partition cuts Delhi off. */
 const BEFORE_STORM = { from: ms(8000), host: 'delhi-1' };
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     {
       id: 'no-delay',

@@ -1,7 +1,5 @@
-/** Abbreviates a list or text value to fit its label on the map. */
 import type { Messages } from '../../en.ts';
 
-/** Maximum number of characters in a value label. */
 const FITS = 14;
 
 /** Shortens a long text to its last words, and a long list to its last item and a count of the rest. */
@@ -16,7 +14,7 @@ export const briefly =
       return `${beginning(items.at(-1)!, FITS)}${more}`;
     }
     const said = text.split(/(?<=[.!?।])\s+/u);
-    // Show the first word of the last two sentences, which hints at who wrote them.
+    // For a text of several sentences, show the first word of each of the last two, which hints at who wrote them.
     if (said.length > 1) return said.slice(-2).map(firstWord).join(' ');
     const parts = text.split(/\s+/u);
     while (parts.length > 1 && parts.join(' ').length > FITS) parts.shift();

@@ -11,10 +11,10 @@ import type { Terms } from './terms.ts';
 interface Brief {
   /** Formats a value briefly, for its label on the map. */
   readonly sign: (n: number) => string;
-  /** The phone's button label, and (`which`) the label beside its amounts. */
+  /** The label of the write button on a client's phone screen. `which` is the label beside the choice of amounts. */
   readonly button: (n: number) => string;
   readonly which: string;
-  /** The action that the user is invited to let a client perform. */
+  /** The verb phrase that completes the hint "Cut a cable, or let someone …". */
   readonly let: string;
 }
 

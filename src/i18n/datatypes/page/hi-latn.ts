@@ -1,4 +1,3 @@
-/** Overrides of the page's messages for values other than money. */
 import type { Messages } from '../../en.ts';
 import { isApart } from '../../grammar/hi-latn.ts';
 import { count, duration, plural } from '../../format.ts';

@@ -1,4 +1,3 @@
-/** Overrides of the page's messages for values other than money. */
 import { isApart } from '../../grammar/hi.ts';
 import type { Messages } from '../../en.ts';
 import { count, duration, plural } from '../../format.ts';

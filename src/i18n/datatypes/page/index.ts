@@ -1,4 +1,3 @@
-/** The page's catalogue about what is no money. */
 import type { Messages } from '../../en.ts';
 import type { Language } from '../../../engine/internal.ts';
 import type { ValueKind } from '../record.ts';

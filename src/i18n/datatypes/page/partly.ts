@@ -1,4 +1,3 @@
-/** A deep partial of a catalogue, used to override some of its messages. */
 export type Partly<T> = T extends string | ((...p: never[]) => unknown)
   ? T
   : { readonly [K in keyof T]?: Partly<T[K]> };
@@ -6,7 +5,6 @@ export type Partly<T> = T extends string | ((...p: never[]) => unknown)
 type Tree = Readonly<Record<string, unknown>>;
 const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null;
 
-/** Returns `all` with the messages in `some` overriding its own, recursively. */
 export function withOverrides<T extends object>(all: T, some: object): T {
   const own = Object.entries(some).map(([key, value]: [string, unknown]) => {
     const before = (all as Tree)[key];

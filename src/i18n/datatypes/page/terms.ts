@@ -1,7 +1,7 @@
-/** What a system's text calls the value of a key, a change of it, and the buttons that read and write it. */
+/** A case study's own terms for a key's value, a change to it, and the read and write buttons. */
 import { count } from '../../format.ts';
 
-/** `#` stands for the number; `one|other` gives two forms. */
+/** In these templates, `#` stands for the number, and `one|other` gives the singular and plural forms. */
 export type TermTemplates = Readonly<
   Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {
     /** Formats the number in `value`. */

@@ -1,10 +1,9 @@
-/** Messages for the model card's comparison of our defaults with those of the upstream systems. */
 import { count, duration, span } from '../../format.ts';
 
 export const asShipped = {
   title: 'Compared with the original systems',
   lead: 'Some of our defaults differ from those that etcd, Cassandra or Amazon’s Dynamo ship with. That can make a mode look better than it is.',
-  /** Labels for switching to the upstream defaults, switching back, and the resulting state. */
+  /** Labels for switching to the real systems' default settings, for switching back, and for the resulting state. */
   set: 'As shipped',
   back: 'Ours again',
   replays: 'Replays the same interventions.',
@@ -17,7 +16,7 @@ export const asShipped = {
   /** Heading of the column whose settings are in effect. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
-  /** Marks an upstream behaviour that no setting can reproduce. */
+  /** Marks a behaviour of the real system that no setting can reproduce. */
   toldOnly: 'not run here',
   flatters: {
     this: 'Ours flatter this mode',

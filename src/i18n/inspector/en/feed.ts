@@ -1,4 +1,3 @@
-/** Messages for the event log. */
 import { count, fineMoment } from '../../format.ts';
 import { lostCause } from '../lost-cause/en.ts';
 import { valueNouns, money } from '../../datatypes/en.ts';
@@ -9,7 +8,7 @@ interface At {
   readonly place: string;
 }
 interface About extends At {
-  /** The operation's name, from `whose`. */
+  /** The operation's name, including whose operation it is. */
   readonly what: string;
 }
 interface Calling extends About {

@@ -1,4 +1,3 @@
-/** Messages for the event log, replica inspector and model card. */
 import { asShipped } from './as-shipped.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import { about as feedAbout } from './feed.ts';

@@ -1,4 +1,3 @@
-/** Messages for the phones, their replies, the verdict and its two meters. */
 import {
   count,
   duration,
@@ -47,7 +46,7 @@ export const en = {
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
-    /** `left` may exceed `asked`: with a partitioned stock, a replica can sell only its own share. */
+    /** `left` may exceed `asked`: if the stock is split among replicas, each can sell only its own share. */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     pending: 'Pending',
     pendingPay: 'may or may not have happened',

@@ -1,4 +1,3 @@
-/** Messages for the control bar, the menu, notices and fatal errors. */
 import { duration, rupees } from '../../format.ts';
 
 export const en = {
@@ -19,7 +18,7 @@ export const en = {
     off: 'Off',
     light: 'Light',
     heavy: 'Heavy',
-    /** Replaces "Off" when the scenario's scripted clients keep running. */
+    /** Replaces the traffic level "Off" when the scenario's scripted clients keep sending requests. */
     scripted: 'Scripted',
     clients: (p: { n: number }) => `${p.n} background clients`,
   },

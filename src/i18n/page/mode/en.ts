@@ -1,4 +1,3 @@
-/** Captions on the state of the network, and messages for the mode selector. */
 import { list, wholeSeconds } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, inWords, isCutOff, noMajority, shareOf } from '../../grammar/en.ts';

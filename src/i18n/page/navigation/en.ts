@@ -1,10 +1,8 @@
-/** Messages for the header's links, the map selector and the destinations' titles. */
-
 export const en = {
   navigation: {
     label: 'Main',
     playground: 'Playground',
-    /** The label on a phone. It must be a prefix of the full name, which screen readers announce. */
+    /** The label on narrow screens. It must be a prefix of the full name, which screen readers announce. */
     playgroundShort: 'Play',
     systems: 'Systems',
     learn: 'Learn',

@@ -1,4 +1,3 @@
-/** Messages for the opening, its buttons and the end card's links. */
 import { rupees } from '../../format.ts';
 import { inWords } from '../../grammar/en.ts';
 

@@ -1,4 +1,3 @@
-/** Messages for the page frame and the map: names of sites, clients and cables, and their labels. */
 import { rupees, plural } from '../../format.ts';
 
 const LAMPS = {
@@ -160,7 +159,7 @@ export const en = {
     }) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
-    /** `phones` is true if the key shown on the map is the one that the phones use. */
+    /** `phones` is true if the key shown on the map is the one used by the clients that the user drives. */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
     signsShowShort: (p: { of: number; wallets: boolean }) =>
@@ -175,9 +174,8 @@ export const en = {
       `${plural(p.clients, 'client', 'clients')} at ${p.place}. Last requests: ${p.answered} answered, ${p.refused} refused, ${p.unknown} timed out`,
     queue: (p: { place: string; length: number }) => `Queue at ${p.place}: ${p.length}`,
     differ: 'differ',
-    /** Abbreviates a list or text value for its label on the map. */
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /** Shown on a display board whose replica cannot answer. */
+    /** Shown on the map in place of a station display board's value when its replica cannot answer. */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; copies: number; tellings: string }) =>

@@ -138,7 +138,7 @@ export function TrackIcon({ kind }: { readonly kind: Track }) {
   );
 }
 
-/** Mode icons: a level signal arm (stop) for CP, a lowered one (go) for AP, two of three blocks for Tunable. */
+/** Mode icons: a railway signal at stop for CP, one at go for AP, and two of three blocks for Tunable. */
 const MODE_ICONS: Readonly<Record<string, ReactNode>> = {
   cp: (
     <g {...line} strokeWidth="2.4">

@@ -1,4 +1,3 @@
-/** A panel whose code is lazy-loaded, to keep it out of the initial bundle. */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { usePanelChunk } from '../lazy.ts';

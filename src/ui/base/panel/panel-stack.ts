@@ -2,22 +2,25 @@
 import { createContext } from 'react';
 import { isPage } from '../../../store/state/destinations.ts';
 import { panelOf } from '../../../store/state/panels.ts';
-import type { Panel } from '../../../store/state/state.ts';
+import type { PanelId } from '../../../store/state/state.ts';
 
 export interface PanelStack {
   /** Earlier panels. The last one opened the current panel. */
-  readonly before: readonly Panel[];
+  readonly before: readonly PanelId[];
   /** The panel that was just left with Back, or null. */
-  readonly left: Panel | null;
+  readonly left: PanelId | null;
 }
 
 export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
 
-/** The stack after navigating from `open` to `next`: pops to `next` if present, else pushes. A page resets it. */
+/**
+ * The stack after navigating from `open` to `next`: pops back to `next` if it is in the stack, else pushes.
+ * Opening a full-page panel empties the stack.
+ */
 export function nextPanelStack(
   stack: PanelStack,
-  open: Panel | null,
-  next: Panel | null,
+  open: PanelId | null,
+  next: PanelId | null,
 ): PanelStack {
   if (open === null || next === null) return EMPTY_PANEL_STACK;
   if (panelOf(open) === panelOf(next)) return stack;

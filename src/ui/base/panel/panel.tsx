@@ -30,7 +30,8 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // A compared system's panel is rendered inside `.stage`, so `useCover` cannot make `.stage` inert.
+  // A side-by-side run's panel needs a real modal dialog: it is rendered inside `.stage`, so `useCover` cannot
+  // make `.stage` inert.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);
@@ -93,7 +94,7 @@ export function Panel(props: {
 }
 
 /**
- * In comparison view, names the system that the panel describes. The number is needed because several systems may
+ * In the side-by-side view, names the run that the panel describes. The number is needed because several runs may
  * use the same mode.
  */
 function SystemLabel() {

@@ -1,12 +1,15 @@
-/** Makes the browser's Back button close the open panel and return to the panel that opened it. */
 import { use, useEffect } from 'react';
 import { isPage, pageIn } from '../../../store/state/destinations.ts';
-import type { Panel } from '../../../store/state/panels.ts';
+import type { PanelId } from '../../../store/state/panels.ts';
 import { enterOverlay, leaveOverlay } from '../back.ts';
 import { useShell } from '../context.ts';
 import { PanelStackContext } from './panel-stack.ts';
 
-function stepsTo(panel: Panel, before: readonly Panel[], embedded: boolean): readonly Panel[] {
+function stepsTo(
+  panel: PanelId,
+  before: readonly PanelId[],
+  embedded: boolean,
+): readonly PanelId[] {
   if (panel === 'system') return [panel];
   // Panels that are pages already have their own history entry.
   return [...before, panel].filter((one) => embedded || !isPage(one));
@@ -22,7 +25,7 @@ export function useBack(): void {
       enterOverlay('panel', {
         panels,
         close: (left) => app.actions.openPanel(panels[left - 1] ?? pageIn(location.search)),
-        reopen: (id) => app.actions.openPanel(id as Panel),
+        reopen: (id) => app.actions.openPanel(id as PanelId),
       });
     }
     return () => {

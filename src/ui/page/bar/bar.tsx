@@ -1,7 +1,3 @@
-/**
- * The bottom bar: tools on the left, the opening step's main button on the right. On a phone that button fills the
- * bar.
- */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -23,18 +19,19 @@ import { PageTools } from '../navigation/page-tools.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import './bar.css';
 
-/** The timeline on the bar's edge. Lazy-loaded because the opening does not show it. */
+/** The timeline on the bar's edge. Lazy-loaded because the guided intro does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
-/** Lazy-loads presenter view. */
 const loadPresenterView: Load<ComponentType> = async () =>
   (await import('../end/presenter-view.tsx')).PresenterView;
 
-/** Lazy-loads the captions for the opening's hop-by-hop mode. */
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/** Lazy-loads the opening's prediction questions. Not used in presenter view, where talks have their own. */
+/**
+ * Lazy-loads the guided intro's prediction questions. Not used in presenter view, where the presentation has its
+ * own questions.
+ */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
@@ -59,7 +56,6 @@ export function Tool(props: {
   readonly onClick: () => void;
   readonly disabled?: boolean;
   readonly className?: string;
-  /** True while the feature that this button toggles is open. */
   readonly pressed?: boolean;
 }) {
   return (
@@ -90,7 +86,6 @@ export function PlayTool({ className }: { readonly className?: string }) {
   );
 }
 
-/** Label of the opening step's main button, or null if the step has no such button. */
 function promptLabel(words: Messages, asked: State['asked']): string | null {
   switch (asked) {
     case 'cut':
@@ -149,8 +144,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Rapid clicks on Next keep raising `detail`; such a click must not trigger the pay or cut that
-            // follows.
+            // Ignore a repeat click (`detail` of 2 or more) unless the prompt is Next, so that rapid clicks on
+            // Next cannot trigger the payment or cut that follows.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >
@@ -162,7 +157,7 @@ function OpeningBar() {
   );
 }
 
-/** True if any system on screen has a fault. One button repairs all systems. */
+/** True if any of the runs on screen has a fault. One button repairs all side-by-side runs. */
 const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { slice, scenario } = store.getState();
@@ -208,7 +203,7 @@ function SpeedChip({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
-  // Time is stopped while the opening waits for the user, so show "waiting" instead of a speed.
+  // Time is stopped while the guided intro waits for the user, so show "waiting" instead of a speed.
   const waiting = useApp((state) => state.asked !== null);
   const now = speed.auto && speed.factor < 1 ? words.speed.slowMotion : factor(speed.factor);
   return (

@@ -1,6 +1,6 @@
 /**
- * The opening's two optional prediction questions. They appear in the bar while it has no prompt, do not pause the
- * run, and are graded against the run's actual result.
+ * The guided intro's two optional prediction questions. They appear in the bar while it has no prompt, do not
+ * pause the run, and are graded against the run's actual result.
  */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';

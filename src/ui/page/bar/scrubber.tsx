@@ -1,4 +1,3 @@
-/** The thin timeline on the bar's upper edge. A tap opens the full timeline panel. */
 import { useMemo } from 'react';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../base/context.ts';
@@ -42,7 +41,6 @@ function Edge({ says: text }: { readonly says: TimeMessages }) {
   );
 }
 
-/** Marks consistency violations on the timeline, including those after the playhead. */
 function ViolationMarks({ scale }: { readonly scale: Scale }) {
   return useMarksOf('contradiction', scale)?.map(
     (n, column) =>

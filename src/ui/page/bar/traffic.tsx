@@ -1,4 +1,3 @@
-/** The level of background traffic, in scenarios that have a crowd. */
 import { useId, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {

@@ -1,5 +1,5 @@
 /**
- * A striped page frame shown while any system on screen has an injected bug, with the bug's name and a button to
+ * A striped page frame shown while any run on screen has an injected bug, with the bug's name and a button to
  * remove it. Screen readers are told when it appears and disappears.
  */
 import { useState } from 'react';
@@ -13,7 +13,6 @@ import { useEverySystem, useSystems } from '../../base/systems.ts';
 import { enabledBugsSentence } from '../../text/bug-text.ts';
 import './bug-banner.css';
 
-/** The distinct names of all enabled bugs, separated by spaces. */
 const namesIn = (apps: readonly App[]): string =>
   [...new Set(apps.flatMap(({ store }) => enabledBugs(store.getState().scenario)))].join(' ');
 

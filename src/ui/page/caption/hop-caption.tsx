@@ -1,6 +1,6 @@
 /**
- * Captions for the opening's hop-by-hop mode: describes the result of each step, and skips hops that have nothing
- * new to report.
+ * Captions for playing the guided intro one network hop at a time: describes the result of each hop, and skips
+ * hops that have nothing new to report.
  */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -14,7 +14,10 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { useLazy } from '../../base/lazy.ts';
 import { captionText } from '../../text/caption-text.ts';
 
-/** How long a skipped hop is shown: enough to see movement and that no press is needed. */
+/**
+ * How long a network hop with nothing to report is shown before advancing: enough to see that messages move and no
+ * press is needed.
+ */
 const SKIP_DELAY_MS = 250;
 
 /** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
@@ -51,8 +54,8 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
 }
 
 /**
- * Captions each hop, and advances automatically if the hop has nothing new. A new opening caption takes priority
- * over the hop's sentence, since the phones already show the hop's effect.
+ * Captions each network hop, and advances automatically if the hop has nothing new. A new caption from the guided
+ * intro takes priority over the hop's sentence, since the clients' phones already show the hop's effect.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
@@ -73,7 +76,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record text as shown even before the frame has arrived, because the user may already advance.
+    // Record the text as shown even if its frame has not arrived yet, because the user may advance before it does.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

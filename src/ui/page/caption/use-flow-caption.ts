@@ -1,7 +1,10 @@
 import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** The stage of the followed operation, else the state of the flow's network. Null: the usual caption is right. */
+/**
+ * The caption for multi-step payments: the stage of the selected client's payment, or else which services can be
+ * reached. Null means use the normal caption.
+ */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();
   const trail = useTrail();

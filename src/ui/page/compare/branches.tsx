@@ -1,4 +1,3 @@
-/** Compared branches of one run: how they differ, and their names on the timeline. */
 import type { Run } from '../../../engine/index.ts';
 import { divergenceTime } from '../../../store/run/branch-tree.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -44,7 +43,7 @@ function NameByInterventions(
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);
   const { interventions } = run;
-  // Describe only the interventions, because the system's name is already shown beside this.
+  // Describe only the interventions, because the run's mode or strategy is already shown beside this.
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },

@@ -1,4 +1,3 @@
-/** One compared system's column: its mode, map, the phones' last replies and its result. */
 import type { ReactNode } from 'react';
 import { isAsShipped } from '../../../engine/index.ts';
 import { isTuned, overridden, currentMode } from '../../../store/run/main-service.ts';
@@ -108,7 +107,6 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
   );
 }
 
-/** The phones' last replies from this system. All systems show the same phones. */
 function Phones() {
   const phones = useApp((state) => state.slice.phones);
   const screen = useScreen((state) => state);

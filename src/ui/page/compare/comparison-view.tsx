@@ -1,6 +1,6 @@
 /**
- * Shows several systems side by side, replacing the map and its column. Each has its own map; all share one
- * playhead and the same interventions. On a phone one is visible and the user swipes to the others.
+ * Shows several runs side by side, replacing the map and its column. Each has its own map; all share one playhead
+ * and the same interventions. On a phone one is visible and the user swipes to the others.
  */
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';

@@ -1,4 +1,3 @@
-/** The compared metrics of each system and the winners. Shared by the rows and the headline. */
 import type { Availability, Micros } from '../../../engine/index.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { focusOf } from '../../../store/run/focus.ts';
@@ -31,7 +30,7 @@ const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
 const largest = (systems: readonly ComparedSystem[], of: (metrics: Metrics) => number[]): number =>
   Math.max(1, ...systems.filter(hasRun).flatMap(({ slice }) => of(metricsOf(slice))));
 
-/** The count that fills a consistency bar, common to all systems. */
+/** The anomaly count that fills a consistency bar completely. All compared runs share this scale. */
 export const countScale = (systems: readonly ComparedSystem[]): number =>
   largest(systems, ({ violations, staleReads, lostWrites }) => [
     violations,
@@ -42,14 +41,17 @@ export const countScale = (systems: readonly ComparedSystem[]): number =>
 export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
   largest(systems, ({ writeLatency }) => [writeLatency.p99 ?? 0]);
 
-/** The best systems per criterion, as indices into the list of systems. */
+/** The best of the compared runs for each criterion, as indices into the list of runs. */
 export interface Winners {
   /** The number of sides in the latest partition; 0 without one, or while a side has had no request. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the `available` systems. */
+  /** The lowest availability among the runs listed in `available`. */
   readonly worstAvailable: Availability | null;
-  /** Among the systems whose data is a register, and those whose data merges. Null: there are none. */
+  /**
+   * The winners among the runs with register data (`linearizable`) and with CRDT data (`converged`). Each is null
+   * if no run has such data.
+   */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
   readonly fastest: readonly number[];
@@ -59,13 +61,19 @@ export interface Winners {
 const positions = <T>(all: readonly T[], holds: (one: T) => boolean): number[] =>
   all.flatMap((one, index) => (holds(one) ? [index] : []));
 
-/** The figures that decide a system's availability. Sides without requests are left out. */
+/**
+ * The figures that decide a run's availability: one per partition side, or else the total. Sides without requests
+ * are left out.
+ */
 function judged(metrics: Metrics): Availability[] {
   const { sides, all } = availabilityBars(metrics);
   return (sides.length > 0 ? sides : [all!]).filter(({ closed }) => closed > 0);
 }
 
-/** Null until every system has finished a request, or if any has an injected bug, which would misrepresent its mode. */
+/**
+ * Picks the best of the compared runs. Null until every run has finished a request, or if any has an injected bug,
+ * which would misrepresent its mode.
+ */
 export function winnersOf(
   text: DashboardMessages,
   systems: readonly ComparedSystem[],

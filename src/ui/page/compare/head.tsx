@@ -1,4 +1,3 @@
-/** The comparison's header: the headline (or else an explanation), and the Add and Close buttons. */
 import type { ReactNode } from 'react';
 import { optionInForce } from '../../../store/run/choices.ts';
 import type { App } from '../../../store/state/app.ts';
@@ -10,7 +9,7 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useEverySystem } from '../../base/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
 
-/** Maximum number of compared systems, including the main system. */
+/** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
@@ -27,9 +26,10 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  // The presentation remote steps through the first system's events.
+  // The presentation remote steps through the events of the first run only, so its caption names that run.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
-  // A difference is due to the mode only if interventions and delays are the same.
+  // Name winners only if the runs have the same interventions and seed; otherwise a difference may not be due to
+  // the mode.
   const comparable = !differ.hands && !differ.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,

@@ -1,27 +1,26 @@
-/** The comparison in one line: which systems are available, which are linearizable, and which is fastest. */
 import type { State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import type { ShellContext } from '../../base/context.ts';
-import { runName } from '../../base/controls.ts';
+import { comparedRunName } from '../../base/controls.ts';
 import { availabilityText } from '../../text/figures.ts';
 import { winnersOf } from './comparison.ts';
 import type { ComparedSystem } from './comparison.ts';
 
 type Named = ComparedSystem & Pick<State, 'run' | 'mode'>;
 
-/** By its choice, and by its position too where another has the same. */
+/** Names each compared run by its mode or strategy, adding its position if two runs have the same one. */
 export function systemNames(
   shell: Pick<ShellContext, 'system' | 'words'>,
   systems: readonly Named[],
 ): string[] {
-  const names = systems.map((system) => runName(shell, system, systems).name);
+  const names = systems.map((system) => comparedRunName(shell, system, systems).name);
   return names.map((name, index) =>
     names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
   );
 }
 
-/** Null while there is nothing to compare. */
+/** The headline that says which of the compared runs did best. Null while there is nothing to compare. */
 export function headlineOf(
   shell: Pick<ShellContext, 'system' | 'words'>,
   text: CompareMessages,

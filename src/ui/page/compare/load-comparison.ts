@@ -1,4 +1,3 @@
-/** Lazy-loads the comparison view and its messages. */
 import { loadCompareMessages } from '../../../i18n/catalogues.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import type { Load } from '../../base/lazy.ts';

@@ -1,4 +1,3 @@
-/** The mode's technical name, such as "CP". */
 import type { Mode, Scenario } from '../../../engine/index.ts';
 import { levelsOf } from '../../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../../store/run/main-service.ts';
@@ -6,7 +5,10 @@ import type { Messages } from '../../../i18n/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
 
-/** "Raft", or "N 5, R 3, W 3". Region-aware consistency levels are spelled out instead. */
+/**
+ * The detail shown with a mode's name: "Raft", or quorum sizes such as "N 5, R 3, W 3". Region-aware consistency
+ * levels are spelled out instead.
+ */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
   if (isVoted(mode)) return words.rules[mode].system;
   const { read, write } = levelsOf(scenario, mode);

@@ -1,4 +1,3 @@
-/** A transparent native select for the mode, laid over the element that shows the current mode. */
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useComparedChoices } from '../../base/controls.ts';
 import { OptionSelect } from '../../base/option-select.tsx';

@@ -1,4 +1,3 @@
-/** Shows replay progress in place of a compared system's result. */
 import { useShallow } from 'zustand/shallow';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 

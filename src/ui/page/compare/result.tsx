@@ -1,4 +1,3 @@
-/** What a system came to: its rows, and its scoreboard. */
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useApp } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
@@ -8,7 +7,7 @@ import { ComparisonProgress } from './progress.tsx';
 
 interface ComparisonResultProps {
   readonly says: CompareMessages;
-  /** True if the result is listed away from its map and so needs the system's name. */
+  /** True if the result is listed away from its map, and so needs the run's name. */
   readonly named?: boolean;
 }
 

@@ -1,4 +1,3 @@
-/** A system's availability, consistency and latency as bars, each kind on one scale for all systems. */
 import { use } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability } from '../../../engine/index.ts';
@@ -30,7 +29,6 @@ interface Part {
 
 export function ComparisonRows(props: {
   readonly says: CompareMessages;
-  /** The system's name, shown when the rows are listed away from their map. */
   readonly name?: ReactNode;
   readonly children?: ReactNode;
 }) {
@@ -73,7 +71,6 @@ function Bar(props: {
   readonly colour?: string;
   readonly share: number;
   readonly grade?: Grade;
-  /** If true, the bar is hidden in presenter view. */
   readonly minor?: boolean;
   readonly children: ReactNode;
 }) {
@@ -135,12 +132,13 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
   // Mergeable data is not meant to be linearizable, so only lost writes count against it.
   const { merges, isRegister } = focusOf(scenario);
   const checked: readonly string[] = isRegister ? ANOMALIES : merges ? ['lostWrites'] : [];
-  // The systems are columns of one table, so each has the rows that any of them needs.
+  // The compared runs are columns of one table, so each has the rows that any of them needs.
   const hasRegisters = useEverySystem((apps) =>
     apps.some(({ store }) => focusOf(store.getState().scenario).isRegister),
   );
   const anomalies = ANOMALIES.filter((kind) => hasRegisters || checked.includes(kind));
-  // With violations, the dashboard's text is their count, which would duplicate the next row.
+  // If there are violations, say "not linearizable": the dashboard's own text is their count, which would
+  // duplicate the next row.
   const verdictText = metrics.violations > 0 ? consistency.notLinearizable : text;
   const verdict = (
     <>

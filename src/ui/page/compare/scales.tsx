@@ -1,6 +1,6 @@
 /**
- * The full-scale values of the bars, shared by all systems. A separate context, so that changes do not re-render
- * the maps.
+ * The full-scale values of the bars, shared by all compared runs. A separate context, so that changes do not
+ * re-render the maps.
  */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';

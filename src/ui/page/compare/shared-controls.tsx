@@ -1,4 +1,3 @@
-/** One set of phone buttons that acts on all compared systems. */
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { PhoneButtons } from '../phones/phone-buttons.tsx';

@@ -1,4 +1,3 @@
-/** Tabs, named by mode, for switching between the compared systems on a phone. */
 import type { App } from '../../../store/state/app.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { Shell, useShell } from '../../base/context.ts';

@@ -1,4 +1,4 @@
-/** Adds a history entry for the comparison, so that the browser's Back returns to the single system. */
+/** Adds a history entry for the side-by-side view, so that the browser's Back returns to the single run. */
 import { useEffect } from 'react';
 import { above, enterOverlay, leaveOverlay } from '../../base/back.ts';
 import { useShell } from '../../base/context.ts';

@@ -1,4 +1,3 @@
-/** The availability row: a figure and a line per side during a partition, otherwise the total and the worst site. */
 import { Fragment } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability, OperationRecord, Scenario } from '../../../engine/index.ts';
@@ -25,7 +24,6 @@ import { GradeMark } from './grade-mark.tsx';
 import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
 import type { DashboardView } from './view.ts';
 
-/** Availability of a subset of the current period's requests. */
 interface Share extends Availability {
   readonly name: string;
   readonly colour?: string;
@@ -115,7 +113,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
 function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
   const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // Draw the largest side last, on top of the other sides' wider lines.
+  // Draw the line of the largest partition side last, on top of the other sides' wider lines.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
   const own = availabilityLines(metrics)
     .toSorted((a, b) => rank(a.side) - rank(b.side))
@@ -138,7 +136,8 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // A cut that isolates an empty site starts a new period without a partition.
+  // There was no partition, but a cut that isolates an empty site still starts a new period, so the figures may be
+  // "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 

@@ -12,11 +12,13 @@ import type { DashboardView } from './view.ts';
 export interface DashboardCurve {
   readonly points: readonly ChartPoint[];
   readonly colour: string;
-  /** `other`: the comparison mode's line, dashed. `wide`: stays visible under another line at the same height. */
+  /**
+   * `other`: the dashed line of the same run in another mode. `wide`: stays visible under another line at the same
+   * height.
+   */
   readonly style?: 'other' | 'wide';
   /** Draw as a step function. Filled unless `style` is `other`. */
   readonly steps?: boolean;
-  /** Text shown at the end of the line. */
   readonly label?: string;
 }
 
@@ -32,7 +34,7 @@ export function DashboardChart(props: {
   readonly curves: readonly DashboardCurve[];
   /** The y axis ends at a round value at or above this. */
   readonly max: number;
-  /** Null: nothing is measured, so there is no scale. */
+  /** Formats the y axis maximum. Null hides the scale, when nothing is measured. */
   readonly topLabel: ((value: number) => string) | null;
 }) {
   const { view, curves } = props;

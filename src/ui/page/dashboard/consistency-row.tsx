@@ -1,4 +1,3 @@
-/** The consistency row: the checker's verdict and counts, or the divergence of mergeable data. */
 import { focusOf } from '../../../store/run/focus.ts';
 import { markedIds } from '../../../store/run/marked.ts';
 import type { Metrics, RunSummary } from '../../../store/state/state.ts';
@@ -26,7 +25,6 @@ const COLOURS = {
 const judged = ({ violations, operations }: RunSummary) =>
   violations.length > 0 ? violations.map(({ blame }) => blame) : operationsWithReplies(operations);
 
-/** Renders a count that can wrap only between the number and its name. */
 function Count({ text }: { readonly text: string }) {
   const [number, ...name] = text.split(' ');
   return (
@@ -42,7 +40,7 @@ export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
   const { merges, isRegister, service } = focusOf(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
   const stepsOf = (of: Metrics) => (merges ? divergenceSteps(of, service) : violationSteps(of));
-  // A line at zero would say that no violation was found.
+  // Draw no line for unchecked data: a line at zero would suggest that no violation was found.
   const isChecked = merges || isRegister;
   const curves: DashboardCurve[] = isChecked
     ? [{ points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true }]

@@ -1,4 +1,3 @@
-/** Availability, consistency and latency, live: figures and charts on one time axis. */
 import { scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -21,7 +20,10 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/** Maximum lag between the two modes' figures, in wall-clock time. */
+/**
+ * How far, in wall-clock time, the other mode's background run may be from the playhead for its figures to be
+ * shown.
+ */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
@@ -39,8 +41,8 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // The other mode's worker trails the playhead: it is ahead after a backward seek and far behind after a shared
-    // link opens.
+    // The other mode's worker follows the playhead with a delay: it is ahead just after a backward seek, and far
+    // behind just after a shared link opens.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -1,4 +1,3 @@
-/** One concrete sentence that explains the verdict, with a link to the evidence. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { focusOf } from '../../../store/run/focus.ts';

@@ -11,7 +11,6 @@ import type { DashboardView } from './view.ts';
 
 const LEAST_MAX: Micros = 10_000;
 
-/** Selects the successful writes with a latency of at least `least`. */
 const slowerThan =
   (least: Micros) =>
   ({ operations }: RunSummary) =>
@@ -24,7 +23,8 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
   const { metrics, other } = view;
   const { latency: text } = view.says;
   const { p50, p99 } = metrics.writeLatency;
-  // The quantiles cover the whole run and would look healthy even while every write is being refused.
+  // Detect when no recent write has succeeded, because the quantiles cover the whole run and would still look
+  // healthy.
   const recent = recentSeconds(metrics);
   const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
   const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);

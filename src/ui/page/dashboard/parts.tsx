@@ -1,4 +1,3 @@
-/** Components shared by the dashboard rows: the row frame, clickable figures and the other mode's figure. */
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -60,7 +59,10 @@ export function DashboardFigure(props: {
   );
 }
 
-/** The other mode's figure. The line is rendered even when empty, to avoid a layout shift. */
+/**
+ * The same figure for the run in the other consistency mode. The line is rendered even when empty, to avoid a
+ * layout shift.
+ */
 export function OtherFigure(props: { readonly view: DashboardView; readonly text: ReactNode }) {
   const { other } = props.view;
   return (

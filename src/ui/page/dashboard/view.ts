@@ -1,4 +1,3 @@
-/** The data that all dashboard rows render. */
 import type { ScaleLinear } from 'd3';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Metrics } from '../../../store/state/state.ts';

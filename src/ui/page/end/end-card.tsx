@@ -1,7 +1,3 @@
-/**
- * The card that ends the opening: the theorem in one sentence, C, A and P spelled out, and links onward. The
- * evidence stays readable beside it.
- */
 import { useEffect, useRef } from 'react';
 import { DrawnText } from '../../base/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';

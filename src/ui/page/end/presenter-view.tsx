@@ -1,4 +1,3 @@
-/** Presenter view's additions to the page: a caption for each step of the remote, and Back, Leave and Next buttons. */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useStore } from 'zustand';
@@ -50,7 +49,7 @@ export function PresenterView() {
           </button>
         </>
       )}
-      {/* The opening has its own Next button. */}
+      {/* Show Next only in free play; the guided intro has its own Next button. */}
       {free && text && (
         <button type="button" className="button room-next" onClick={() => goOn(shell)}>
           {words.buttons.next}
@@ -60,7 +59,6 @@ export function PresenterView() {
   );
 }
 
-/** Writes the description of the current step into the main caption. */
 function StepCaption(props: { readonly says: PresenterMessages; readonly catalogues: Catalogues }) {
   const { says: text, catalogues } = props;
   const { screen } = useShell();
@@ -77,7 +75,10 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   return null;
 }
 
-/** The key latency figure, shown large over the map. Hidden from screen readers, which get it from the caption. */
+/**
+ * The payment latency of the two modes without a partition, shown large over the map. Hidden from screen readers,
+ * which get it from the caption.
+ */
 function Price({ says: text }: { readonly says: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
@@ -90,7 +91,10 @@ function Price({ says: text }: { readonly says: PresenterMessages }) {
   );
 }
 
-/** Caption for the next suggested demo, or for the modes' cost without a partition. Null if neither applies. */
+/**
+ * Caption that suggests the next demo, or else compares the modes' latency without a partition. Null if neither
+ * applies.
+ */
 function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);

@@ -1,4 +1,3 @@
-/** A lesson's prediction question: numbered options before the step plays, and the result afterwards. */
 import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { useShell } from '../../base/context.ts';
@@ -82,7 +81,7 @@ export function BetResult({ tongue: context, progress, lesson, step }: StepProps
           {context.words.verdict.seeWhy}
         </button>
       </p>
-      {/* Not announced: the count keeps rising, and a screen reader would repeat the result twenty times. */}
+      {/* Not announced: this count of tested seeds keeps rising, and a screen reader would repeat the result twenty times. */}
       <p className="lesson-seeds" aria-live="off">
         {seeds && text.seeds(seeds)}
       </p>

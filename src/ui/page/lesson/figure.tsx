@@ -1,4 +1,3 @@
-/** A lesson step's figure: the run's result as rows of boxes, a grid of replicas, or bars. */
 import { Fragment } from 'react';
 import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../../engine/index.ts';
 import { count, duration, exactMoment, rupees } from '../../../i18n/format.ts';
@@ -117,7 +116,6 @@ function Grid({ tongue: context, hosts, rows }: DrawingProps<'grid'>) {
       ? messages.reached({ name, have: own.length, need: value })
       : messages[did]({ name, value: rupees(value) });
   };
-  /** True if the host is in the quorums of two different clients. */
   const isShared = (host: string): boolean =>
     new Set(rows.filter((row) => row.hosts.includes(host)).map(({ client }) => client)).size > 1;
   return (
@@ -180,7 +178,7 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   );
 }
 
-/** Explains why a stale value on a phone or a replica is not a violation. */
+/** Explains why a stale value on a client's phone or on a replica is not a violation. */
 export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;

@@ -1,4 +1,3 @@
-/** A lesson's bottom bar: Back, the current position, an exercise's tools and the main button. */
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Player } from '../../../store/lesson/player.ts';
@@ -62,10 +61,11 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A talk spans several lessons and skips some steps, so it counts its own stops.
+  // A teacher's presentation spans several lessons and skips some steps, so progress is counted over its own list
+  // of steps.
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
-  // Split the title at the colon; phones show only the first part.
+  // Split the title at the colon; narrow screens show only the first part.
   const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
   const { label, skips } = mainButtonOf(context, player, progress, scenario);
   return (

@@ -1,4 +1,3 @@
-/** The lesson components that replace the caption, the map's corner and the bar. */
 import { createElement, useEffect, useLayoutEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
@@ -66,7 +65,10 @@ export function Column() {
   return lesson && step && <Step {...{ tongue: context, progress, lesson, step }} />;
 }
 
-/** Tells the map whether it may show which replicas refuse, which could give away a prediction. */
+/**
+ * Tells the map whether it may show which replicas refuse requests, which could give away the answer to a
+ * prediction question.
+ */
 function useBetSettled(progress: LessonProgress): void {
   const { screen } = useShell();
   const betSettled = isBetSettled(progress);
@@ -83,7 +85,10 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
-/** The phones' role: `free` (usable), `watched` (read-only) or `idle` (only background clients act). */
+/**
+ * The role of the clients' phones in this step: `free` (usable), `watched` (read-only) or `idle` (only background
+ * clients act).
+ */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
@@ -171,7 +176,6 @@ function Refusal({
   );
 }
 
-/** Shows the phones that the lesson has used so far, with the amounts that they last paid. */
 function usePhones({ lesson, step }: LessonProgress): void {
   const { screen } = useShell();
   const clients = useApp(useShallow((state) => state.slice.phones.map(({ client }) => client)));

@@ -1,4 +1,3 @@
-/** Props shared by the components of a lesson step. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonStep } from '../../../engine/index.ts';

@@ -1,4 +1,3 @@
-/** An exercise: each goal condition with its live value, and the controls for solving it. */
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
@@ -124,7 +123,6 @@ function GoalLine({
   );
 }
 
-/** The exercise's status: solved, rules broken, or all settings tried. */
 function TaskStatus({ tongue: context, progress }: StepProps) {
   const { task: text, lesson } = context.says;
   const actions = useActions();

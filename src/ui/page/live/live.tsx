@@ -13,7 +13,6 @@ export function Live() {
   return <output className="sr-only">{text}</output>;
 }
 
-/** Describes the network in one or two sentences. Empty if no link is cut. */
 export function liveText(words: Messages, state: State): string {
   const { slice } = state;
   const cables = Object.keys(slice.cuts).length;

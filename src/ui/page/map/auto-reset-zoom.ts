@@ -1,15 +1,13 @@
-/** Resets the map's zoom when the scenario changes or the next prompt needs the whole map. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import { WHOLE } from '../../../render/view.ts';
 import type { Screen } from '../../base/screen.ts';
 
-/** True for the opening steps that start zoomed out. The user may still zoom in during any step. */
+/** True for the steps of the guided intro that start zoomed out. The user may still zoom in during any step. */
 const needsWholeMap = ({ asked, openingStep }: State): boolean =>
   asked === 'cut' || openingStep === 'hello';
 
-/** Subscribes to the store and returns the unsubscribe function. */
 export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
   return app.store.subscribe((now, before) => {
     const otherPlaces =

@@ -1,4 +1,7 @@
-/** The tags beside signs: each host's part of a sum, keys below zero, open calls, circuit breakers, money in flight. */
+/**
+ * Small badges beside the replicas' value labels on the map: a host's share of a sum, overdrafts, overdue calls,
+ * circuit breakers and money in flight.
+ */
 import { focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { SignModel } from '../../../render/map-model.ts';
@@ -10,7 +13,7 @@ import type { FlowWords } from '../../text/flow-text.ts';
 export interface DataTag {
   readonly id: string;
   readonly host: string;
-  /** As it is drawn; on a small map shorter than `full`. */
+  /** The text as drawn; shorter than `full` on a small map. */
   readonly text: string;
   readonly full: string;
   readonly tone: Tone;
@@ -19,7 +22,7 @@ export interface DataTag {
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-/** The value that the confirmed writes lead to, term by term; null: there are none. */
+/** Spells out the sum of the acknowledged writes, term by term. Null if there are none. */
 export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
@@ -51,7 +54,7 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // A callee that is spread over the map has no one sign.
+    // A called service that spans several sites has no single value label, so put the badge on the caller instead.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -73,7 +76,7 @@ function queueTags({ says, scenario }: FlowWords, { meters }: RunSummary): DataT
   });
 }
 
-/** How each callee's account has changed, and what is on no account. */
+/** Badges for each called bank's balance change, and for money that is in flight, missing or surplus. */
 function moneyTags(
   { says, scenario }: FlowWords,
   { flows, leader, serviceSigns = {} }: RunSummary,
@@ -124,7 +127,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Behind flows every replica would say the same, and the trail says why.
+    // No "missing writes" badge for accounts changed by multi-step payments: every replica would get the same one,
+    // and the payment's list of calls explains the cause.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,
@@ -136,7 +140,7 @@ function sumTags(
   ];
 }
 
-/** The most important first: one that finds no free place is left out. */
+/** The map's badges, ordered by importance, because one that finds no free space is dropped. */
 export function dataTags(
   speech: FlowWords,
   slice: RunSummary,

@@ -6,7 +6,7 @@ import { MESSAGE_NAMES } from '../../../i18n/message-names.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import { amountAsked } from '../../text/phone-text.ts';
 
-/** At this speed and above, heartbeats and background traffic are not drawn. */
+/** At this playback speed and above, heartbeats and background traffic are not drawn. */
 const BACKGROUND_UNTIL = 1;
 
 const SHAPES = {
@@ -26,7 +26,6 @@ export interface DotsInput {
   readonly factor: number;
   /** If true, messages are labelled with their protocol names. */
   readonly named?: boolean;
-  /** Returns a custom label for a message, or undefined for the default. */
   readonly said?: (flight: FlightFrame) => string | undefined;
 }
 

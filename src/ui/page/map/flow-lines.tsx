@@ -1,4 +1,4 @@
-/** Lines for what is too quick or too still to be seen as messages: the last second's requests, and open calls. */
+/** Draws lines for traffic that message dots cannot show: the last second's requests, and unanswered calls. */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';
@@ -9,7 +9,7 @@ const line = (from: Point | undefined, to: Point | undefined): string =>
     ? `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`
     : '';
 
-/** `spots`: by client, where a background client is drawn. */
+/** `spots` maps each background client to its position on the map. */
 export function FlowLines(props: {
   readonly layout: MapLayout;
   readonly spots: ReadonlyMap<number, Point | undefined>;

@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // The opening has not introduced the protocols.
-    // Where signs have tags, names would hide them: there only a pause shows names.
+    // Show no protocol names for messages in the guided intro. Where they would cover the map's badges, show them
+    // only while paused.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

@@ -1,4 +1,3 @@
-/** Draws a sample of each map symbol on its own miniature map. */
 import { useEffect, useId, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { MUMBAI } from '../../../atlas/mumbai.ts';
@@ -19,7 +18,7 @@ import type { LegendMessages } from '../../../i18n/legend/en.ts';
 import { personInitial, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { MapCables } from '../../map/map-cables.tsx';
-import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
 import { MapPatterns } from '../../map/map-land.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
@@ -142,7 +141,7 @@ const centred = ({ width, height }: { width: number; height: number }) => ({
 const tag = (text: string, tone: Tone): ReactNode => (
   <TextTag
     layout={SAMPLE_LAYOUT}
-    rect={centred(tagSize(SAMPLE_LAYOUT, text))}
+    rect={centred(textTagSize(SAMPLE_LAYOUT, text))}
     text={text}
     tone={tone}
   />
@@ -320,7 +319,6 @@ const SHAPES: Partial<Record<Mark, DotModel['shape']>> = {
   lost: 'request',
 };
 
-/** Messages are painted on a canvas, as on the map. */
 function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {

@@ -1,4 +1,3 @@
-/** The legend: every map symbol, drawn by the same code as on the map. */
 import { useEffect, useId, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';

@@ -1,4 +1,3 @@
-/** Builds the map's view model, including its text, from the run summary and the replicas. */
 import type { Scenario } from '../../../engine/index.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
@@ -33,14 +32,20 @@ export type MapState = Pick<
   State,
   'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
 > & {
-  /** True if a lesson's prediction is open or upcoming, so the map must not reveal which replicas refuse. */
+  /**
+   * True if a lesson's prediction question is open or upcoming, so the map must not reveal which replicas refuse
+   * requests.
+   */
   readonly betting?: boolean;
 };
 
 /** Maximum number of client pins; more would cover the map. */
 const MAX_PINS = 8;
 
-/** `replicas` is in slot order, and empty before the first frame. `short` selects short place names. */
+/**
+ * Builds what the map shows. `replicas` is in run-wide index order, and empty before the first frame. `short`
+ * selects short place names.
+ */
 export function mapModel(
   words: Messages,
   state: MapState,
@@ -74,7 +79,10 @@ export function mapModel(
 /** Placeholder that gives a value label a fixed width, whatever text clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** Opening steps that hide refusals, because the user is still to predict the outcome of Asha's payment. */
+/**
+ * Steps of the guided intro that hide which replicas refuse requests, because the user has yet to predict the
+ * outcome of the client Asha's payment.
+ */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
@@ -103,7 +111,7 @@ function signs(
 ): SignModel[] {
   const { scenario, openingStep, slice } = state;
   const refusing = showsRefusals(state) ? slice.refusing : undefined;
-  // Omit the Raft term during the opening, which has not introduced terms.
+  // Omit the Raft term during the guided intro, which has not explained terms.
   const leadsIn = (term: number) =>
     openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);
@@ -168,7 +176,6 @@ interface ReplicaValue {
   readonly isDown: boolean;
 }
 
-/** The content of a value label: the replica's value or, for a public display, the value that viewers see. */
 function signContentOf(
   words: Messages,
   { signs: shown, looks = [] }: MapState['slice'],
@@ -178,11 +185,11 @@ function signContentOf(
   const whole = shown?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
   const look = looks[slot];
-  // A crashed replica already shows a cross, so it does not get the waiting text.
+  // A replica that would refuse a read shows "Wait", unless it has crashed and already shows a cross.
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
-  // A host that should hold the key but has no value is down, or has deleted it.
+  // Show a dash if the host should hold the key but has no value, because it is down or the key was deleted.
   const none = isKeeper ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;
@@ -237,7 +244,8 @@ function chips(words: Messages, state: MapState): ChipModel[] {
       pattern: group.pattern,
       name: sideName(words, scenario, [group.name]),
       ...countsOf(words, group),
-      // In the opening, reserve the widest text so that the label keeps its size between steps.
+      // In the guided intro, reserve room for the widest text, so that the partition side's label keeps its size
+      // between steps.
       room: state.openingStep === null ? (said ?? { full: '', brief: '' }) : room,
       statement: said,
       hosts: group.hosts,
@@ -245,7 +253,6 @@ function chips(words: Messages, state: MapState): ChipModel[] {
   });
 }
 
-/** A partition side's replica count, or its voter count if only some replicas vote. */
 function countsOf(
   { map }: Messages,
   { copies, of, deciders, hosts }: Omit<Group, 'statement'>,
@@ -267,7 +274,7 @@ function counter(words: Messages, { slice, openingStep, facts }: MapState): MapM
   return { host, have, of, text: words.map.gathered({ have, of }) };
 }
 
-/** The partition sides that a stroke would create, with their eventual names and patterns. */
+/** The partition sides that the cut being drawn would create, with their eventual names and patterns. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
     name,

@@ -1,4 +1,3 @@
-/** Overlays on the map: the legend button, and a note on which key the value labels show. */
 import { useCallback, useRef, useState } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { valueKindOfKey, focusOf, focusOptions } from '../../../store/run/focus.ts';
@@ -43,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * Number of keys checked, including the key on the value labels. 1 for systems with their own page, whose labels
- * name their data.
+ * Number of keys that the dashboard checks, including the one shown on the map. Returns 1 for multi-step payments
+ * and ledgers, whose map labels already name their data.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);
@@ -58,7 +57,6 @@ function keysJudged(scenario: Scenario): number {
 
 const loadSum = () => import('./traffic.tsx');
 
-/** Notes that the value labels show only one key when the checker covers several. */
 export function SignsNote({ short }: { readonly short: boolean }) {
   const { map } = useMessages();
   const scenario = useApp((state) => state.scenario);

@@ -1,4 +1,3 @@
-/** Connects the map to the app: passes in the model and messages, and turns gestures into actions. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
@@ -62,7 +61,7 @@ function useMapState() {
   );
 }
 
-/** The live map. `of` names its system when several are compared. */
+/** The live map. `of` names its run when several are shown side by side. */
 export function LiveMap({ of }: { readonly of?: string }) {
   const { app, words, screen } = useShell();
   const { actions } = app;
@@ -144,7 +143,6 @@ export function LiveMap({ of }: { readonly of?: string }) {
   );
 }
 
-/** Adds the injected faults to the model's accessible labels and cable styles. */
 function withFaults(
   model: MapModel,
   faultLayers: LoadedFaultLayers,
@@ -169,7 +167,7 @@ function withFaults(
   };
 }
 
-/** Tooltip for a stroke: the resulting sides ("South 2 | North 3"), or the link that still connects them. */
+/** Tooltip for the cut being drawn: the resulting sides ("South 2 | North 3"), or the link that still connects them. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

@@ -1,4 +1,7 @@
-/** Signs by the kind of data: a flow's unfinished operations, another service's key, whose account it is. */
+/**
+ * Adapts the map's value labels to special data: a payment service shows its unfinished operations, another
+ * service shows its own key, and an account shows its owner.
+ */
 import type { Scenario } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -9,7 +12,7 @@ import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 
-/** A short sign keeps its size, whatever the count. */
+/** Placeholder that gives a short value label a fixed width, whatever the count. */
 const ROOM = '0'.repeat(7);
 
 /** Whether no replica of the flow reaches this host. The sides of a partition would not show it: they count only those. */
@@ -22,7 +25,7 @@ function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boole
   return isFlow && reached!.length === 1;
 }
 
-/** `short`: there is no room for a second line. */
+/** Adapts one replica's value label to its service. `short` is true if there is no room for a second line. */
 export function serviceSign(
   speech: FlowWords,
   slice: RunSummary,
@@ -44,7 +47,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // An account is no register: whether a replica misses a posting is not measured.
+    // An account changed by multi-step payments is not a register, so its staleness is not measured.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -76,11 +79,12 @@ export function serviceChips(
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
   if (isFlow) {
-    // Sides count the flow's replicas: while those are together there is nothing to say.
+    // Label the partition's sides only if the payment service's own replicas are split.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // A side without a quorum does not refuse: its flows go on by themselves.
+  // A side without a quorum is shown as offline rather than refusing, because its payment services keep accepting
+  // requests.
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -1,4 +1,3 @@
-/** Handles a tap or Enter on a value label or cable: offers actions, or selects it in the open panel. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -21,7 +20,7 @@ export function tapsOn(props: {
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
   readonly state: Pick<State, 'openingStep' | 'panel' | 'slice' | 'notice' | 'scenario'>;
-  /** Null until the fault layers have been lazy-loaded. */
+  /** Null until the code that draws and injects faults on the map has been lazy-loaded. */
   readonly hands: LoadedFaultLayers | null;
   readonly want: () => void;
 }): Taps {

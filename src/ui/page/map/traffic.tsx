@@ -14,7 +14,7 @@ import type { SignModel } from '../../../render/map-model.ts';
 import { tagSpot } from '../../../render/tags.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp, useMessages } from '../../base/context.ts';
-import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
 import type { TrafficProps } from '../../map/map-stage.tsx';
 import { AS_IMAGE } from '../../map/roles.ts';
 import { ownerOf } from '../../text/flow-text.ts';
@@ -23,7 +23,6 @@ import { dataTags, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
 
-/** Tracks each client's most recently finished operation. */
 class LastEnded {
   readonly of: (OperationRecord | undefined)[] = [];
 
@@ -40,7 +39,6 @@ function outcomeOf(last: OperationRecord | undefined): ClientOutcome {
   return last.outcome === 'failed' ? 'refused' : 'unknown';
 }
 
-/** Indices of the background clients, by the node that they are drawn at. */
 function clientsByNode(
   scenario: Scenario,
   { nodes }: MapLayout,
@@ -78,7 +76,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   return new Map(now);
 }
 
-/** What the confirmed writes add up to, to compare with the signs. */
+/** Shows the sum of the acknowledged writes, for comparison with the replicas' value labels. */
 export function SumNote() {
   const speech = useFlowWords();
   const { kept, key } = focusOf(useApp((state) => state.scenario));
@@ -100,7 +98,7 @@ export function SumNote() {
   );
 }
 
-/** The tags that have a place, and the places of the clients around them. */
+/** Positions the badges that fit on the map, then the background clients around them. */
 function usePlaces(
   { layout, taken }: TrafficProps,
   queued: readonly string[],
@@ -108,7 +106,7 @@ function usePlaces(
 ) {
   const scenario = useApp((state) => state.scenario);
   const moved = useApp(({ slice }) => JSON.stringify(slice.faults.moved));
-  // A tag keeps its place while only its digits change.
+  // Mask the digits, so that a badge does not move when only its number changes.
   const shapes = texts.map(({ host, text }) => [host, text.replace(/\d/g, '0')]);
   const key = JSON.stringify([taken, queued, shapes]);
   return useMemo(() => {
@@ -129,7 +127,7 @@ function usePlaces(
     };
     const size = queueSize(layout, focusOf(scenario).isFlow ? 'queue 00' : '000');
     const queueRects = hosts.map((host) => place(host, size, false));
-    const textRects = wanted.map(([host, text]) => place(host, tagSize(layout, text), true));
+    const textRects = wanted.map(([host, text]) => place(host, textTagSize(layout, text), true));
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
     const counts = new Map([...byNode].map(([node, { length }]) => [node, length]));
     return { byNode, queueRects, textRects, ...crowdSpots(layout, counts, plates) };
@@ -145,7 +143,8 @@ export function MapTraffic(props: TrafficProps) {
   const { isFlow } = focusOf(scenario);
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
-  // A small map with a flow has no room for rows of boxes: there a long queue is one of the tags.
+  // A small map of multi-step payments has no room to draw queues as boxes, so a long queue is shown as a text
+  // badge.
   const queued = isSmall && isFlow ? [] : [...queues.keys()];
   const texts = (speech ? dataTags(speech, slice, signs, isSmall) : []).map((tag) => ({
     ...tag,
@@ -160,7 +159,8 @@ export function MapTraffic(props: TrafficProps) {
     if (slice.belowZero?.[host]?.includes(workload!.keys[0]!)) return 'overdrawn';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A status check has told it since.
+    // A payment that timed out but is no longer pending has been resolved by a status check, so show it as
+    // answered.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

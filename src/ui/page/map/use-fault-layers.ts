@@ -1,4 +1,3 @@
-/** The map's fault layers and menus, lazy-loaded once there is a fault to show or an action to offer. */
 import { useCallback, useEffect, useState } from 'react';
 import type { State } from '../../../store/state/state.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
@@ -24,7 +23,7 @@ const anyFault = ({
   messages !== undefined ||
   [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
 
-/** True if messages can be tapped: the run is paused and a phone is waiting for a reply. */
+/** True if messages on the map can be tapped: the run is paused and a user-driven client is waiting for a reply. */
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
@@ -36,7 +35,7 @@ export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],
   onHold: (held: boolean) => void,
-  /** True if several maps are shown; faults specific to this system are then labelled on its map. */
+  /** True if several maps are shown side by side; faults specific to this run are then labelled on its map. */
   isOneOfSeveral: boolean,
 ): { readonly hands: LoadedFaultLayers | null; readonly want: () => void } {
   const { app, words, screen } = useShell();
@@ -52,7 +51,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Opening a panel or restarting the opening cancels the storm being aimed.
+    // Opening a panel or restarting the guided intro cancels placing the draggable storm that makes links lossy.
     if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
   }, [free, state.panel, storm, screen]);
   const want = () => setReached((times) => times + 1);

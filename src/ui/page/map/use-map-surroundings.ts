@@ -1,4 +1,3 @@
-/** Measures the phone cards beside the map and the overlays that cover parts of it. */
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import type { OpeningStepId } from '../../../store/state/state.ts';
@@ -6,20 +5,26 @@ import type { Rect } from '../../../render/geometry.ts';
 import { kindFor } from '../../../render/layout.ts';
 
 export interface MapSurroundings {
-  /** True for the phone layout, where value labels show short names. */
+  /** True in the small-screen layout, where the replicas' value labels show short names. */
   readonly phone: boolean;
-  /** Vertical centre of each phone card, in map pixels. Empty unless the cards are beside the map. */
+  /**
+   * Where the line from each client's map pin meets its card: the card's vertical centre, in map pixels. Empty
+   * unless the cards are beside the map.
+   */
   readonly tethers: readonly { readonly client: string; readonly y: number }[];
   readonly reserved: readonly Rect[];
 }
 
-/** Selector for a phone: a card in the opening, a row in free play. */
+/** Selects a simulated client's phone, shown as a card in the guided intro and as a row in free play. */
 export const PHONES = '.phone, .phone-row';
 const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
 const NOTHING: MapSurroundings = { phone: false, tethers: [], reserved: [] };
 
-/** Measures again whenever an element resizes, and on each opening step, which adds and removes elements. */
+/**
+ * Measures the elements around the map. Repeats when one resizes, and at each step of the guided intro, which adds
+ * and removes elements.
+ */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
   openingStep: OpeningStepId | null,
@@ -48,7 +53,7 @@ export function useMapSurroundings(
       const isColumn = new Set(cards.map(({ rect }) => rect.x)).size === 1;
       const next: MapSurroundings = {
         phone,
-        // No tethers in the phone layout; only the badges link a card to its pin there.
+        // On small screens no line joins a client's card to its map pin; matching badges link them instead.
         tethers: cards
           .filter(({ rect }) => !phone && isColumn && rect.x >= origin.width && origin.width > 0)
           .map(({ client, rect }) => ({ client, y: Math.round(rect.y + rect.height / 2) })),

@@ -1,4 +1,3 @@
-/** Decides which phone cards get a tether line to their pin on the map. */
 import { useEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { useApp } from '../../base/context.ts';
@@ -11,8 +10,8 @@ const clientOf = (target: EventTarget | null): string | null =>
     : null;
 
 /**
- * The tethers to draw: all in the opening or with a single phone; otherwise those of phones that are hovered,
- * focused or awaiting a reply.
+ * The lines to draw from client cards to their map pins: all in the guided intro or with one client; otherwise
+ * only for clients that are hovered, focused or awaiting a reply.
  */
 export function useTethers(
   map: RefObject<HTMLElement | null>,

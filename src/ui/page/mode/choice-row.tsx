@@ -1,18 +1,23 @@
-/** A system's choice row: its views, its choices and its sliders. Choosing replays the run. */
 import { useId, useMemo, useState } from 'react';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
-import { choose, labelOf, textOf, useChoiceKey, useOptionInForce } from '../../base/controls.ts';
+import {
+  choose,
+  labelOf,
+  systemMessage,
+  useChoiceKey,
+  useOptionInForce,
+} from '../../base/controls.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { OptionSelect } from '../../base/option-select.tsx';
-import { withSettings } from '../../text/setting-text.ts';
+import { fillInSettings } from '../../text/setting-text.ts';
 import { ModeLinks, ModeNumbers } from './mode.tsx';
 import './choice-row.css';
 
-/** More options than this are a list to pick from. */
+/** With more options than this, a dropdown replaces the buttons. */
 const BUTTONS_MAX = 4;
 
 export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
@@ -24,8 +29,11 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   const sliders = useMemo(() => slidersOf(record, scenario), [record, scenario]);
   useChoiceKey(choices);
   const view = viewIn(record, scenario);
-  const question = textOf(shell, 'choices');
-  const gloss = withSettings(textOf(shell, `view.${view?.service}.${view?.key}.gloss`), scenario);
+  const question = systemMessage(shell, 'choices');
+  const gloss = fillInSettings(
+    systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),
+    scenario,
+  );
   const label = question ?? words.rule.ask;
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
@@ -38,7 +46,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
         {inline && (
           <label className="choice-slider">
             <span className={hasViews ? 'sr-only' : undefined}>
-              {textOf(shell, `slider.${inline.slider}`) ?? inline.slider}
+              {systemMessage(shell, `slider.${inline.slider}`) ?? inline.slider}
             </span>
             {inline.ordered ? <Range control={inline} /> : <OptionSelect control={inline} />}
           </label>
@@ -125,7 +133,9 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   const { lookAt } = useActions();
   const group = useId();
   const shown = useApp(({ scenario }) => viewIn(record, scenario));
-  const names = views.map(({ service, key }) => textOf(shell, `view.${service}.${key}`) ?? key);
+  const names = views.map(
+    ({ service, key }) => systemMessage(shell, `view.${service}.${key}`) ?? key,
+  );
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
   // Tabs would leave no room for a view's slider.
@@ -153,7 +163,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // A case may have put another key of this view on the map.
+            // Clicking the selected view shows its data key again, because opening a row of the cases panel may
+            // have switched to another key.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

@@ -1,4 +1,3 @@
-/** Selects the service and key that the value labels, the phones and the mode toggle refer to. */
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { FOCUS_LABELS } from '../../../i18n/datatypes/focus-labels.ts';
 import { list } from '../../../i18n/format.ts';

@@ -1,4 +1,3 @@
-/** The mode toggle, which sets the database's behaviour in a partition. Choosing a mode replays the run. */
 import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
 import type { Mode } from '../../../engine/index.ts';
@@ -24,7 +23,7 @@ export const loadQuorums: Load<ComponentType> = async () => (await import('./quo
 
 const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
-/** A system has a choice row of its own making; any other run has the three modes. */
+/** Shows the open case study's own strategy options, or else the three modes (CP, AP, Tunable). */
 export function ModeRow() {
   const opening = useApp((state) => state.openingStep !== null);
   const record = useShell().system?.record;
@@ -71,7 +70,6 @@ function isReplayed({ changes, run }: State): boolean {
   );
 }
 
-/** The line above the toggle: a data selector (if there are several kinds) or status text, plus links. */
 function ModeHeader() {
   const { rule, free } = useMessages();
   const several = useApp(({ scenario }) => focusOptions(scenario).length > 1);
@@ -89,7 +87,7 @@ function ModeHeader() {
   );
 }
 
-/** `brief`: there is room for one link only. */
+/** Links beside the mode selector. `brief` is true if there is room for only one. */
 export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
   const { rule } = useMessages();
   const { openPanel } = useActions();

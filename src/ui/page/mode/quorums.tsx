@@ -1,4 +1,3 @@
-/** Inline controls for N, R and W, with whether reads are guaranteed to see the latest write. */
 import { isSerial } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import type { Tunable } from '../../../store/run/tunable.ts';

@@ -1,4 +1,3 @@
-/** The header's navigation links. */
 import { PAGES, PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
 import { isModeless } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -7,7 +6,10 @@ import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/** True if the Mumbai/India switch on the map is usable. On a phone even a modeless panel covers it. */
+/**
+ * True if the Mumbai/India switch on the map is usable. On a small screen any open panel covers it, even a
+ * non-modal one.
+ */
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&

@@ -1,4 +1,3 @@
-/** The page header: product name, navigation links, and tools that are independent of the run. */
 import { useApp, useScreen, useMessages } from '../../base/context.ts';
 import { DrawnText } from '../../base/icons/drawn.tsx';
 import { LanguageChips } from '../../base/language-chips.tsx';

@@ -1,4 +1,3 @@
-/** Switches the playground's map between Mumbai and India. */
 import { PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { NavigationLink } from './link.tsx';

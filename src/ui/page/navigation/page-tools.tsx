@@ -1,4 +1,3 @@
-/** The Share and More buttons, shown in the header or elsewhere on pages without a header. */
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 

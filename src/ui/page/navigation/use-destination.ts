@@ -1,4 +1,3 @@
-/** The current navigation destination, for the header's active link and the document title. */
 import { useEffect } from 'react';
 import { isPage, pageIn, playgroundOf } from '../../../store/state/destinations.ts';
 import type { PagePanel } from '../../../store/state/destinations.ts';

@@ -1,4 +1,3 @@
-/** A phone's popover for non-numeric data: adds and removes list items, or appends text. */
 import { useId, useRef } from 'react';
 import type { SubmitEvent, ToggleEvent } from 'react';
 import type { DisplayValue } from '../../../engine/index.ts';
@@ -21,7 +20,6 @@ export function PhoneEditPopover({
   const opener = useRef<HTMLButtonElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const messages = OWN_ACTS[language];
-  /** Positions the popover next to its button without covering it. */
   const place = ({ currentTarget: { style }, newState }: ToggleEvent<HTMLElement>) => {
     const at = opener.current?.getBoundingClientRect();
     if (newState !== 'open' || !at) return;
@@ -60,7 +58,7 @@ export function PhoneEditPopover({
 const usePhone = (client: string) =>
   useApp(({ slice }) => slice.phones.find((phone) => phone.client === client));
 
-/** The list as last read by this phone; only those items can be removed. */
+/** Shows the list as this client last read it; the client can remove only those items. */
 function Items({ client }: { readonly client: string }) {
   const { language } = useShell();
   const messages = OWN_ACTS[language];
@@ -91,7 +89,8 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Adding an existing item changes nothing except that it resolves the conflict.
+          // Any write resolves the conflict, so add an item that is already in the list, which changes nothing
+          // else.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >
@@ -136,7 +135,7 @@ function Lines({ client }: { readonly client: string }) {
   return <p className="own-acts-text">{text || OWN_ACTS[language].text.nothing}</p>;
 }
 
-/** The last request's outcome, repeated here because the popover may cover the phone's card. */
+/** The last request's outcome, repeated here because the popover may cover the client's card. */
 function LastOutcome({ client }: { readonly client: string }) {
   const words = useMessages();
   const phone = usePhone(client);
@@ -166,12 +165,12 @@ function Field(props: {
     const entry = new FormData(form).get('written');
     const written = typeof entry === 'string' ? entry.trim() : '';
     if (written === '') return;
-    // The trailing space separates this text from the next write.
+    // A trailing space keeps this text apart from the text that is written next.
     const change = isList
       ? { name: 'add', fields: { item: written } }
       : { name: 'write', fields: { text: `${written} ` } };
     actions.change(client, { kind: 'act', ...change });
-    // Keep the input if the phone is still waiting for a reply and so could not send it.
+    // Keep the typed text if the client could not send it because it is still waiting for a reply.
     if (!phone || !isWaiting(phone)) form.reset();
   };
   return (

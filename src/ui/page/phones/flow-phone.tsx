@@ -1,4 +1,7 @@
-/** The parts of a phone that asks a flow: it knows no balance, only what became of its payment. */
+/**
+ * Shows the result for a client of a multi-step payment (`Flow`). Such a client knows only its payment's outcome,
+ * not a balance.
+ */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';
@@ -19,14 +22,13 @@ export function FlowResult({ client }: { readonly client: string }) {
         <output>
           <b>{head}</b> <span>· {paymentText(speech, trail)}</span> <small>{tail}</small>
         </output>{' '}
-        {/* It counts down, so it is outside of what is read aloud. */}
+        {/* The countdown is outside the live region, so that screen readers do not announce every tick. */}
         <small>{checksText(speech, trail, now)}</small>
       </p>
     </>
   );
 }
 
-/** To ask for the status, and to pay somebody. */
 export function TransferActs({ client, name }: { readonly client: string; readonly name: string }) {
   const { screen } = useShell();
   const actions = useActions();

@@ -28,7 +28,7 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   const flow = useLazy(looked.isTransfer ? loadFlowPhone : null);
   if (looked.isTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
-  // A terminal tells no balance.
+  // A payment terminal cannot read a balance, so it gets no check button.
   if (looked.isFlow || looked.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
   return (

@@ -1,4 +1,3 @@
-/** Parts of a phone shared by the opening's card and the playground's row. */
 import type { CSSProperties } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Phone as PhoneState, State } from '../../../store/state/state.ts';
@@ -19,7 +18,7 @@ export function usePhone(phone: PhoneState) {
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
       phone.last ? askedHost(state.scenario, phone.last) : '',
-      // Whole seconds, so that a running clock does not re-render the phone.
+      // Round to whole seconds, so that the client's card re-renders once a second and not on every frame.
       Math.floor((state.playhead - (phone.toldAt ?? 0)) / 1_000_000),
     ]),
   );
@@ -40,7 +39,10 @@ export function ClientBadge({ client }: { readonly client: string }) {
   );
 }
 
-/** The age of the phone's last known value. The initial balance is known from the start, without a read. */
+/**
+ * Shows how long ago the client learned its value. `toldAt` is null for the initial balance, which is known
+ * without a read.
+ */
 export function ValueAge(props: {
   readonly toldAt: number | null;
   readonly seconds: number;
@@ -61,7 +63,7 @@ export function ValueAge(props: {
   );
 }
 
-/** The phone's last known value. A click opens the operation that returned it. */
+/** The client's last known value. A click opens the operation that returned it. */
 export function Balance({ phone, name }: { readonly phone: PhoneState; readonly name: string }) {
   const words = useMessages();
   const { app } = useShell();

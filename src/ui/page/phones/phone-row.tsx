@@ -1,4 +1,3 @@
-/** A phone in the playground, as a single row to leave the column to the dashboard. */
 import type { Phone } from '../../../store/state/state.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
@@ -11,10 +10,16 @@ import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
-/** Minimum staleness (µs) for a note. Every reply is a hop or two late, and a flashing note would look like a fault. */
+/**
+ * A value is marked stale only after this many µs. Every reply is slightly out of date on arrival, and a flashing
+ * warning would look like a fault.
+ */
 const MIN_STALENESS_SHOWN = 1_000_000;
 
-/** A phone that asks a flow. `followed`: a narrow screen shows this one, beside the trail. */
+/**
+ * The row for a client of a multi-step payment (`Flow`). `followed` is true for the client whose payment is being
+ * traced, the only one that a narrow screen shows.
+ */
 export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
   const { name, place, label } = usePhone(phone);
   const { client } = phone;
@@ -87,7 +92,6 @@ export function PhoneRow({ phone, index }: PhoneProps) {
   );
 }
 
-/** Warning button shown when one of this client's session guarantees has been violated. */
 function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
   const { words, screen, app } = useShell();
   if (!Object.values(phone.session).some(({ verdict }) => verdict === 'violated')) return null;
@@ -107,7 +111,10 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
   );
 }
 
-/** Whose phone it is; where there are more phones than rows, a choice. `follows`: the trail follows the choice. */
+/**
+ * The client's name, as a dropdown if there are more clients than rows. If `follows`, choosing a client also
+ * traces that client's payment.
+ */
 export function Owner(props: {
   readonly client: string;
   readonly name: string;

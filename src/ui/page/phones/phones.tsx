@@ -1,4 +1,3 @@
-/** The two phones: large cards during the opening, and one row each afterwards. */
 import { useEffect } from 'react';
 import { ASHA_AMOUNT } from '../../../store/opening/opening.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
@@ -39,7 +38,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Whoever pays comes into sight, also in a try.
+  // Always show the card of the client whose payment is being traced, even when a scripted demo made the payment.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

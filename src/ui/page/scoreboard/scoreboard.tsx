@@ -1,4 +1,3 @@
-/** A system's own numbers, each with a mark where it has a condition. A row opens its cases. */
 import { useState } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
@@ -9,7 +8,10 @@ import { formatReading, useReadings } from '../../base/system.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import './scoreboard.css';
 
-/** `of`: the name of the compared run that it belongs to. Without it, it lies over the map. */
+/**
+ * In a side-by-side comparison, `of` names the run that this scoreboard belongs to. Without `of`, the scoreboard
+ * overlays the map.
+ */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);

@@ -1,6 +1,6 @@
 /**
  * The banner above a shared run: its title, the permitted actions and, when embedded, a link to the full page.
- * Also shown for any run that uses the upstream systems' defaults.
+ * Also shown for any run that uses etcd's and Cassandra's default settings.
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';
@@ -43,7 +43,7 @@ function SharedLinkBanner() {
               <bdi>{title}</bdi>
             </strong>
           )}
-          {/* When embedded, skip the intro: the host page explains the run, and the bar's controls must be visible. */}
+          {/* When embedded, show a play button instead of the intro: the host page explains the run, and the intro would hide the playback controls. */}
           {sent && embedded && (
             <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
               {text.play}
@@ -57,7 +57,7 @@ function SharedLinkBanner() {
           {locked && (
             <>
               <span className="lent-watch">{text.watch}</span>
-              {/* An embedded frame has space for only one map and two links. */}
+              {/* No link to a side-by-side comparison when embedded: the frame has space for only one map and two links. */}
               {!comparing && !embedded && (
                 <button
                   type="button"

@@ -1,4 +1,3 @@
-/** Summarises a shared run in one sentence for a newcomer, with a button to play it. */
 import type { Run } from '../../../engine/index.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';

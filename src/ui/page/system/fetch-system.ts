@@ -1,11 +1,11 @@
-/** What the page shows of a system besides its run comes while the gallery is read: opening one waits for no file. */
+/** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { preload } from '../../base/lazy.ts';
 import { loadFlows } from '../../text/use-flows.ts';
 
-/** What cannot be fetched now is asked for again when it is needed. */
+/** Ignores failures: a chunk that fails now is fetched again when it is needed. */
 export async function fetchSystem({
   words,
   language,

@@ -1,10 +1,12 @@
-/** The story's buttons for the decisions, with the story's clock, and for the grid. */
 import { useActions, useApp, useShell } from '../../base/context.ts';
-import { textOf } from '../../base/controls.ts';
+import { systemMessage } from '../../base/controls.ts';
 import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
-/** Also those that are taken back, which the scenario on screen no longer has. */
+/**
+ * True if the scenario has decisions (named interventions that the user can switch off). The resolved scenario
+ * omits those switched off, so check the originals too.
+ */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;
   return useApp(({ run, scenario }) =>
@@ -43,7 +45,10 @@ export function StoryLinks() {
   );
 }
 
-/** A change of mode leaves no mark on the map, so the last decision that has been made is named here. */
+/**
+ * Shows the title of the latest decision on the scenario's timeline, because some, such as a mode change, are
+ * invisible on the map.
+ */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>
@@ -52,12 +57,12 @@ function LatestDecision() {
       .toSorted((a, b) => b.at - a.at)
       .at(0),
   );
-  const what = latest && textOf(shell, `decision.${latest.id}`);
+  const what = latest && systemMessage(shell, `decision.${latest.id}`);
   return (
     <p className="story-latest">
       {what && (
         <>
-          <b>{textOf(shell, `by.${latest.by}`) ?? latest.by}:</b> {what}
+          <b>{systemMessage(shell, `by.${latest.by}`) ?? latest.by}:</b> {what}
         </>
       )}
     </p>

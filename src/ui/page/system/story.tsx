@@ -1,4 +1,3 @@
-/** Over the map of a system: its name, which opens its panel, and one try at a time. */
 import { useEffect, useState } from 'react';
 import type { Try } from '../../../engine/internal.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
@@ -8,11 +7,11 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useLazy } from '../../base/lazy.ts';
 import { useSubject } from '../../base/use-subject.ts';
 import { hurry, show } from '../../panels/systems/show.ts';
-import { titleOf, useSaid } from '../../panels/systems/use-said.ts';
+import { tryTitle, useSaid } from '../../panels/systems/use-said.ts';
 import { StoryLinks } from './story-links.tsx';
 import './story.css';
 
-export function Story() {
+export function StoryCard() {
   const shell = useShell();
   const system = shell.system?.hasStory === false ? undefined : shell.system;
   const { openPanel } = useActions();
@@ -38,7 +37,7 @@ export function Story() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Presenter view offers the tries by its own key, and sets the caption itself. */}
+      {/* Presenter view steps through the demonstrations with its own key and sets its own caption. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />
@@ -59,11 +58,11 @@ function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
   const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
-  // The chosen try follows the one that is shown, wherever that was started.
+  // Keep the selection in sync with the playing demonstration, even if it was started elsewhere.
   const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
   if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
   const one = tries[chosen] ?? tries[0]!;
-  const title = titleOf(shell.system?.text, one.id);
+  const title = tryTitle(shell.system?.text, one.id);
   const canSkip = isPlaying && chosen === shown;
   return (
     <div className="story-try" data-playing={canSkip ? '' : undefined}>
@@ -95,7 +94,7 @@ function CurrentTry({ says, tries }: Props) {
   );
 }
 
-/** Puts a try's captions in the caption's place, and then its ending with the way to the next try. */
+/** Shows a scripted demo's text in the page's main caption, then its closing text with a button for the next demo. */
 function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;
@@ -111,12 +110,12 @@ function TryCaption({ says, tries }: Props) {
     if (!isEnding) return undefined;
     const next = tries[tries.findIndex(({ id }) => id === ended) + 1];
     const press = (): void => {
-      // This button is about to go, and the focus would go with it.
+      // This button is about to be removed, so move the focus elsewhere.
       document.querySelector<HTMLElement>('.story-name')?.focus();
       if (next) show({ app, screen }, next);
       else app.actions.openPanel('systems');
     };
-    const name = `${label}: ${next ? titleOf(system?.text, next.id) : says.all}`;
+    const name = `${label}: ${next ? tryTitle(system?.text, next.id) : says.all}`;
     screen.setState({ captionButton: { label, name, press } });
     return () => screen.setState({ captionButton: null });
   }, [app, screen, system, says, label, tries, ended, isEnding]);

@@ -1,5 +1,5 @@
 /**
- * Overlays on the map: the highlighted moment, and a one-sentence toast with at most one action. The toast closes
+ * Overlays on the map: the label of a highlighted moment of the run, and a one-sentence toast. The toast closes
  * after its reading time, unless it is hovered, focused or has an action available nowhere else.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -23,7 +23,7 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'notFetched',
 ]);
 
-/** True if the notice may close automatically. An Undo action does not prevent that, as the bar has Undo too. */
+/** True if the notice may close automatically. An Undo action does not prevent that, as the bottom bar has Undo too. */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo') && !PERSISTENT.has(key);
 

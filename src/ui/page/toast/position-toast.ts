@@ -1,7 +1,5 @@
-/** Positions a toast on a wide map so that it covers no text or controls. */
 import { BREAKPOINTS } from '../../base/breakpoints.ts';
 
-/** Step size of the search for a free position, in pixels. */
 const STEP = 8;
 const MARGIN = 4;
 
@@ -45,7 +43,6 @@ export function toastOffset(
   return best;
 }
 
-/** Moves the toast off any text or buttons on the map. */
 export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
   // On a phone the toast covers the caption instead, which has no controls.

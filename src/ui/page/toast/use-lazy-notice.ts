@@ -1,4 +1,3 @@
-/** Lazy-loaded text for notices about interventions, links, files and other engine versions. */
 import { useCallback, useState } from 'react';
 import type { Notice } from '../../../store/state/state.ts';
 import {
@@ -19,10 +18,12 @@ type LazyText = string | null | undefined;
 export function useLazyNotice(notice: Notice | null): LazyText {
   const interventionText = useInterventionNotice(notice);
   const ofOpened = useOpened(notice);
-  // The share messages are already loaded, because the banner with the button they mention is on screen.
+  // The `locked` notice appears only while a shared run's banner is on screen, so these messages are already
+  // loaded.
   const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
   const words = useMessages();
-  // In a comparison, name the busy systems and the phone. Those messages were loaded with the comparison.
+  // In a side-by-side comparison, the `busy` notice names the client and the runs in which it is still waiting.
+  // Its text was loaded with the comparison.
   const systems = notice?.key === 'busy' ? String(notice.parameters['systems']) : '';
   const comparisonText = useLazy(systems ? loadCompareMessages : null);
   if (notice && systems)
@@ -45,7 +46,7 @@ function useInterventionNotice(notice: Notice | null): LazyText {
 
 const OPENED: ReadonlySet<Notice['key']> = new Set(['link', 'file', 'otherRevision', 'skipped']);
 
-/** Also loads the editor's messages, which have the names of a file's fields. */
+/** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
 const loadOpened = (async (language) => {
   const [{ openedText }, text, problems] = await Promise.all([
     import('../../text/problem-text.ts'),
@@ -55,7 +56,6 @@ const loadOpened = (async (language) => {
   return { openedText, says: text, problems };
 }) satisfies Load<unknown>;
 
-/** Text of a notice about opening a link or a file. */
 function useOpened(notice: Notice | null): LazyText {
   const words = useMessages();
   const [missing, setMissing] = useState(false);

@@ -1,7 +1,7 @@
 /**
- * Handles presses on the prerendered page before the script has loaded. The language chips are radios and Skip is
- * a checkbox, so the browser records and shows the choice without inline script, which permits a strict content
- * security policy. This module reads those inputs and listens to them until the app replaces the page.
+ * Handles clicks on the prerendered page before the script has loaded. The language buttons are radios and Skip is
+ * a checkbox, so the browser records the choice without inline script (which the content security policy forbids).
+ * This module reads those inputs until the app replaces the page.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';

@@ -1,4 +1,3 @@
-/** The language selector and the opening's Skip button. */
 import { useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { DrawnText } from '../../base/icons/drawn.tsx';
@@ -24,7 +23,7 @@ export function SkipButton() {
   );
 }
 
-/** In presenter view, which has no header, shows the languages and Skip above the opening's caption. */
+/** In presenter view, which has no header, shows the languages and Skip above the guided intro's caption. */
 export function Top() {
   const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);
@@ -37,7 +36,10 @@ export function Top() {
   );
 }
 
-/** Shows all three languages on the map in the opening's first step, since a phone's header fits only a menu. */
+/**
+ * Shows all three languages on the map in the guided intro's first step, since a small screen's header fits only a
+ * menu.
+ */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;
@@ -75,7 +77,7 @@ export function LanguageMenu() {
   );
 }
 
-/** Closes the menu on Escape or on a press outside it, including the start of a stroke. */
+/** Closes the menu on Escape or on a press outside it, including the start of a drag on the map. */
 function useCloseOutside(
   menu: RefObject<HTMLDetailsElement | null>,
   open: boolean,

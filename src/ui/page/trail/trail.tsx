@@ -1,4 +1,7 @@
-/** What the phone cannot see: the calls of the followed operation, and the load on a flow that has a crowd. */
+/**
+ * Shows what a client cannot see: the calls between services for the selected payment and, with background
+ * traffic, the load on them.
+ */
 import type { Trail } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { count } from '../../../i18n/format.ts';
@@ -11,10 +14,10 @@ import type { FlowWords } from '../../text/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 import './trail.css';
 
-/** The latest calls that there is room for; the panel has all. */
+/** Only the latest calls fit; the panel lists all. */
 const MOST_CALLS = 4;
 
-/** `overMap`: on a wide screen. A narrow one has it in the second phone's place. */
+/** `overMap` is true on wide screens. On narrow ones this strip takes the place of the second client's row. */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const speech = useFlowWords();
   const trail = useTrail();
@@ -24,7 +27,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const { service, isFlow } = focusOf(scenario);
   const hasCrowd =
     isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen has room for one: a payment that made no call says less than the load.
+  // A narrow screen fits either the calls or the load, so show the load if the payment made no calls.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   return (
     <section
@@ -74,7 +77,7 @@ function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: 
   );
 }
 
-/** A bar is full at this count, until another is longer. */
+/** A full bar stands for this count, or for the highest count shown if that is greater. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

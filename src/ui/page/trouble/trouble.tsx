@@ -1,4 +1,3 @@
-/** The fatal error message, with a reload button, shown when the simulation cannot run. */
 import { useApp, useMessages } from '../../base/context.ts';
 
 export function Trouble() {

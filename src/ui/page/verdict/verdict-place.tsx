@@ -1,4 +1,4 @@
-/** The opening's verdict board, lazy-loaded because the first steps do not show it. */
+/** The guided intro's consistency verdict, lazy-loaded because the first steps do not show it. */
 import { useCallback } from 'react';
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
@@ -9,10 +9,10 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // A failed load is retried at the next opening step.
+  // `wanted` changes with each step of the guided intro, so a failed load is retried at the next step.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
-  // Only show a notice; an open panel is unaffected by this failure and stays open.
+  // On a load failure only show a notice; any open panel is unaffected and stays open.
   const reportLoadFailure = useCallback(
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],

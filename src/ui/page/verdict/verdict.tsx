@@ -1,4 +1,3 @@
-/** The opening's verdict board: a headline and its evidence. The dashboard replaces it afterwards. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../../engine/index.ts';
@@ -77,7 +76,6 @@ function Checked({ operations }: { readonly operations: readonly OperationRecord
   );
 }
 
-/** The violation's detail or, after the repair, both the current state and the run's past violations. */
 function ViolationDetail({ detail }: { readonly detail: string }) {
   const { verdict: messages } = useMessages();
   const actions = useActions();
@@ -98,7 +96,6 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
   );
 }
 
-/** The last few replies, in a linearization order that explains them. */
 function Linearization({
   all: evidence,
   order,

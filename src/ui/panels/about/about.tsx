@@ -1,4 +1,3 @@
-/** The "About this run" panel: the seed, the interventions, and a button to try another seed. */
 import { useShallow } from 'zustand/shallow';
 import type { Intervention } from '../../../engine/index.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
@@ -110,7 +109,7 @@ function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) 
   );
 }
 
-/** Describes an injected fault with its undo text, from the lazy-loaded fault messages. */
+/** Describes an injected fault, reusing the wording of its undo notice from the lazy-loaded fault messages. */
 function Fault({ act: intervention }: { readonly act: Intervention }) {
   const words = useMessages();
   const { about } = usePanelWords();
@@ -126,7 +125,6 @@ function Fault({ act: intervention }: { readonly act: Intervention }) {
   return what === null ? null : about.act.fault({ at: intervention.at, what });
 }
 
-/** Describes one intervention, with its time. */
 function interventionLine(
   words: Messages,
   panel: PanelMessages,

@@ -1,4 +1,3 @@
-/** The injected-bugs panel: lists each protocol's bugs, one of which can be enabled. */
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../../store/run/bugs.ts';
@@ -33,7 +32,10 @@ interface GroupProps {
   readonly group: InjectedBugGroup;
 }
 
-/** One protocol's bugs. Collapsed if enabling one would also switch the mode. */
+/**
+ * Lists one protocol's injectable bugs. Collapsed if the current mode uses another protocol, since enabling a bug
+ * would then switch the mode.
+ */
 function Group({ says: messages, group }: GroupProps) {
   const words = useMessages();
   const { modes, rule: switchToMode } = group;

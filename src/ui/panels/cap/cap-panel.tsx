@@ -1,4 +1,3 @@
-/** Explains C, A and P, each alongside what the current run shows about it. */
 import type { ReactNode } from 'react';
 import { loadCap } from '../../../i18n/catalogues.ts';
 import type { CapMessages } from '../../../i18n/cap/en.ts';

@@ -1,4 +1,7 @@
-/** Cases by kind: who, where, when and how much. What is not listed has a row, so that the column adds up. */
+/**
+ * Table of the individual cases, such as overdrafts, that a metric counted, grouped by kind. Cases not listed get
+ * a summary row, so that the amounts add up to the total.
+ */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
@@ -7,12 +10,12 @@ import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 
-/** Rows of one kind before somebody asks for more. */
+/** Rows initially shown per kind. */
 const FEW = 4;
 
 interface Printing {
   readonly says: ControlMessages['cases'];
-  /** Null: the cases have no amounts. */
+  /** Null if the cases have no amounts. */
   readonly format: ((amount: number) => string) | null;
 }
 
@@ -103,7 +106,8 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
   const words = useMessages();
   const { look, lookAt, play } = useActions();
   const { key, operations, before, postedAt } = one;
-  // The service that the map can show this key of: a card's sale is made at a terminal, but kept by the issuer.
+  // The service that stores this key, skipping those that only coordinate a transaction (`isFlow`): a card sale is
+  // made at a terminal but recorded by the issuer.
   const service = useApp(
     ({ scenario }) =>
       focusOptions(scenario).find(

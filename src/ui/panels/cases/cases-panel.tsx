@@ -1,4 +1,4 @@
-/** The cases behind one reading of the scoreboard, added up, priced, and with the readings related to it. */
+/** Lists the cases that one scoreboard metric counted, with their total, their cost and related metrics. */
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';
 import { count, rupees } from '../../../i18n/format.ts';
@@ -12,7 +12,10 @@ import { formatReading, useCases, useReadings, useSystemText } from '../../base/
 import { CaseTable } from './case-table.tsx';
 import './cases.css';
 
-/** Where nobody chose a row: the whole reconciliation if there is one. */
+/**
+ * True for the metric that totals all discrepancies. The panel shows it when the user has not chosen a scoreboard
+ * row.
+ */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&
   'measure' in reading &&

@@ -1,4 +1,3 @@
-/** Derives a run's fault intervals, per kind, from its scripted and user interventions. */
 import type { Intervention, Micros, Run, Scenario } from '../../../engine/index.ts';
 
 const BAND_KINDS = ['cut', 'down', 'paused', 'blocked', 'held', 'storm', 'slow', 'skew'] as const;
@@ -12,7 +11,6 @@ export interface Band {
   readonly open: boolean;
 }
 
-/** A fault on one target starting (`on`) or ending. */
 interface FaultChange {
   readonly at: Micros;
   readonly kind: BandKind;
@@ -94,7 +92,8 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         change('held', pair.join('/'), intervention.kind === 'hold'),
       );
     case 'storm':
-      // Storms are keyed by start time, so that one storm's end does not end a later one on the same link.
+      // Key each storm (a period of message loss) by its start time, so that its end does not also end a later
+      // storm on the same link.
       return [
         change('storm', `${at}`, true),
         { ...change('storm', `${at}`, false), at: at + intervention.duration },
@@ -131,6 +130,5 @@ function usual(scenario: Scenario, path: string): number {
   return field === 'loss' ? (scenario.fibres.find((fibre) => fibre.id === id)?.loss ?? 0) : 0;
 }
 
-/** A replica's clock offset as configured in the scenario. */
 const usualClock = (scenario: Scenario, host: string): Micros =>
   scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;

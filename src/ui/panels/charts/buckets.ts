@@ -13,7 +13,6 @@ export interface Columns {
   readonly now: Micros;
   /** Column width in microseconds: 1, 2, 4 ... seconds, so that samples fall on column edges. */
   readonly step: Micros;
-  /** Number of columns that have started by `now`. */
   readonly begun: number;
   /** Number of columns drawn, including empty future columns. */
   readonly drawn: number;

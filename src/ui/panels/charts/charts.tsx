@@ -1,4 +1,3 @@
-/** The divergence chart and the message-rate chart. */
 import { count } from '../../../i18n/format.ts';
 import type { Measures } from '../../../engine/index.ts';
 import { ChartFrame } from './frame.tsx';
@@ -14,7 +13,6 @@ const longest = (names: readonly string[]): number => Math.max(...names.map((nam
 const missingValueText = ({ meters, columns }: SharedChartState, column: number): string =>
   columns.now < (column + 1) * columns.step ? meters.charts.notYet : meters.charts.none;
 
-/** A line chart with all series on one scale. */
 function LineChart(props: {
   readonly shared: SharedChartState;
   readonly title: string;

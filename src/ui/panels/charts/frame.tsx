@@ -1,7 +1,3 @@
-/**
- * The frame shared by all charts: title, fault bands, column selection (touch, mouse or keys), the selected
- * column's values and operations, and a table view.
- */
 import { useId, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
@@ -17,17 +13,14 @@ import type { Plot } from './plot.ts';
 import { Seconds } from './seconds.tsx';
 import './charts.css';
 
-/** State shared by all charts in a panel: the columns, the faults and the selected column. */
 export interface SharedChartState {
   readonly meters: MeterMessages;
   readonly columns: Columns;
   readonly bands: readonly Band[];
-  /** Times at which violations were detected. */
   readonly clashes: readonly number[];
   /** The selected column. Null follows the newest column. */
   readonly read: number | null;
   readonly onRead: (column: number | null) => void;
-  /** The operations that finished in each column. */
   readonly operations: readonly (readonly OperationRecord[])[];
 }
 
@@ -222,7 +215,6 @@ function violationLayoutOf(
     : { at, label: { x: plot.left, anchor: 'start' }, lanes: 2 };
 }
 
-/** Draws a cross at each violation, with one label for all. */
 function ViolationMarks({
   shared,
   clashes: violations,

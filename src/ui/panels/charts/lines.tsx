@@ -6,7 +6,6 @@ import type { Values } from './series.ts';
 
 export interface Series {
   readonly name: string;
-  /** The short name shown at the end of the line. */
   readonly short: string;
   readonly values: Values;
 }

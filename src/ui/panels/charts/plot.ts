@@ -1,4 +1,3 @@
-/** Chart geometry: both scales, the columns, and non-overlapping labels. */
 import { scaleLinear } from 'd3';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
@@ -19,7 +18,6 @@ export interface Plot {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  /** Width of a column in pixels. */
   readonly column: number;
   /** Maps a time in microseconds to an x position. */
   readonly x: (at: number) => number;

@@ -1,6 +1,5 @@
 import type { Plot } from './plot.ts';
 
-/** The time axis below a plot. */
 export function Seconds({ plot }: { readonly plot: Plot }) {
   return (
     <g className="chart-axis">

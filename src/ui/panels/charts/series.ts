@@ -1,4 +1,3 @@
-/** Computes the charts' per-column series from the operations and the engine's samples. */
 import type { Measures, OperationRecord } from '../../../engine/index.ts';
 import { isServed } from '../../../engine/internal.ts';
 import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
@@ -14,7 +13,6 @@ export interface Strip {
   readonly closed: readonly number[];
 }
 
-/** A partition side or site, with its operations. */
 interface Row {
   readonly id: string;
   readonly name: string;

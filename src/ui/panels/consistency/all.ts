@@ -1,4 +1,3 @@
-/** The lazy chunk with all history-checking UI. */
 export { HistoriesPanel } from './histories-panel.tsx';
 export { ConsistencyModelsPanel } from './consistency-models-panel.tsx';
 export { handleFileDrag } from './file-drag.ts';

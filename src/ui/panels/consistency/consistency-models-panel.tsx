@@ -1,7 +1,3 @@
-/**
- * The consistency panel: the current run checked against every model up to now, and each client's session
- * guarantees.
- */
 import { useEffect, useState } from 'react';
 import { watchConsistency } from '../../../store/jobs/run-consistency.ts';
 import type { RunConsistencyReport as Judged } from '../../../store/jobs/run-consistency.ts';
@@ -23,7 +19,7 @@ export function ConsistencyModelsPanel() {
 }
 
 function Content() {
-  // The consistency models do not apply to mergeable data.
+  // The consistency models do not apply to data that merges concurrent writes, such as CRDTs.
   const merges = useApp(({ scenario }) => focusOf(scenario).merges);
   return merges ? <MergedRun /> : <CheckedRun />;
 }

@@ -1,4 +1,3 @@
-/** The collapsible evidence that a consistency model is violated. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
 import { letter } from '../../../i18n/history-io/explanation-text.ts';

@@ -1,4 +1,3 @@
-/** Handles a file dragged over the page: shows the drop hint, and imports the file when dropped anywhere. */
 import type { App } from '../../../store/state/app.ts';
 import { openDroppedFile } from '../../../store/jobs/history-check.ts';
 

@@ -6,7 +6,7 @@ export function listenForFileDrops(app: App): void {
     const { types, files } = event.dataTransfer ?? {};
     if (!types?.includes('Files')) return;
     event.preventDefault();
-    // Undefined during dragover; the file is available only on drop.
+    // The file is undefined during dragover; it is available only on drop.
     const file = files?.[0];
     import('./all.ts').then((late) => late.handleFileDrag(app, file)).catch(app.actions.cannotOpen);
   };

@@ -42,7 +42,6 @@ function Content() {
   );
 }
 
-/** The file's name, with links back to its list of histories and to choosing another file. */
 function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOfMany: boolean }) {
   const { judge, says: text } = useHistoryCheck();
   const head = useLostFocus<HTMLParagraphElement>();
@@ -61,7 +60,6 @@ function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOf
   );
 }
 
-/** Shows the progress of reading the file, and then of explaining the current history. */
 function CheckProgress() {
   const { judge, says: text } = useHistoryCheck();
   const { file, progress } = useStore(judge.store);

@@ -1,4 +1,3 @@
-/** The context shared by the history-check components: the checker client and the messages. */
 import { createContext, use } from 'react';
 import type { HistoryCheck } from '../../../store/jobs/history-check.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';

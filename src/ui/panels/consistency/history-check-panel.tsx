@@ -1,4 +1,3 @@
-/** A panel that provides the history-check context. Renders once its messages have loaded. */
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { historyCheckOf } from '../../../store/jobs/history-check.ts';

@@ -1,4 +1,3 @@
-/** Lists a file's histories, grouped by result with failures first. Each row opens its proof. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { HistoryFinding, JudgedHistory } from '../../../store/jobs/history-check.ts';
@@ -9,7 +8,6 @@ import { FindingMark } from './marks.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
-/** Rows initially shown per group. */
 const ROWS = 20;
 
 export function HistoryList() {

@@ -1,4 +1,3 @@
-/** One checked history: its verdict, and the few operations that prove it. */
 import { useStore } from 'zustand';
 import type { JudgedHistory, JudgedRecord } from '../../../store/jobs/history-check.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
@@ -78,7 +77,6 @@ function leadOf(text: JudgeMessages, { finding, judged }: JudgedHistory): string
   return isLate ? text.againstClock : text.verdicts[finding];
 }
 
-/** Describes the history and adds details to the verdict: first bad operation, undecided reason, assumptions. */
 function aboutText(
   { says: text, records }: Pick<HistoryCheckContextValue, 'says' | 'records'>,
   judged: JudgedRecord,
@@ -100,7 +98,10 @@ function aboutText(
   ].join(' ');
 }
 
-/** The consistency models that the history satisfies or violates. These arrive shortly after the verdict. */
+/**
+ * Shows which consistency models the history satisfies or violates. These results arrive shortly after the main
+ * verdict.
+ */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();
   const { promises, again } = useStore(judge.store);

@@ -1,4 +1,3 @@
-/** Lists the results of the application invariants, which are independent of the consistency model. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { InvariantReport } from '../../../store/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';

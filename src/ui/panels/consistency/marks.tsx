@@ -5,7 +5,6 @@ import type { ModelStatus } from './model-status.ts';
 
 const TRACKS = { ok: 'fits', violated: 'contradicts', unknown: 'unknown' } as const;
 
-/** A history's result icon: the verdict board's track icons, or a torn page if the history is unreadable. */
 export function FindingMark({ finding }: { readonly finding: HistoryFinding }) {
   return (
     <span className={`finding finding-${finding}`} aria-hidden="true">

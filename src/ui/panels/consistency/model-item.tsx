@@ -1,10 +1,8 @@
-/** A list item for one consistency model or invariant: its name, meaning and result. */
 import type { ReactNode } from 'react';
 import { StandingMark } from './marks.tsx';
 import type { ModelStatus } from './model-status.ts';
 
 export function ModelListItem(props: {
-  /** The model's or invariant's identifier. */
   readonly id: string;
   readonly standing: ModelStatus;
   readonly name: string;

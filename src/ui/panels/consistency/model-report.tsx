@@ -65,7 +65,6 @@ export function ModelReportView({
   );
 }
 
-/** Progress indicator shown while the models are being checked. */
 export function CheckingModels() {
   const { says: text } = useHistoryCheck();
   return (

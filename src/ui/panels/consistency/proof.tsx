@@ -1,9 +1,7 @@
-/** Explains in sentences why no valid order exists, naming the operations A, B, C. */
 import type { Explanation } from '../../../store/jobs/history-check.ts';
 import { operationSentences, reasonSentences } from '../../../i18n/history-io/explanation-text.ts';
 import { useHistoryCheck } from './history-check-context.ts';
 
-/** Lists the operations, then why they conflict, and finally which results would have been valid. */
 export function ExplanationProof({ explanation }: { readonly explanation: Explanation }) {
   return (
     <>

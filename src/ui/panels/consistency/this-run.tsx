@@ -1,4 +1,3 @@
-/** Exports the current run as a history, to check it here or save it for other tools. */
 import { useState } from 'react';
 import { runFile } from '../../../store/jobs/run-file.ts';
 import type { WrittenFormat } from '../../../store/jobs/run-file.ts';

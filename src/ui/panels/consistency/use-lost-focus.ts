@@ -1,4 +1,3 @@
-/** Recovers the focus when one part of the panel replaces another that had it. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 

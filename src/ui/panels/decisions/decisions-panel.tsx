@@ -1,14 +1,17 @@
-/** Who decided what, and when. Taking a decision back, or moving it, replays the run. */
+/**
+ * Lists the scenario's decisions (named interventions): who made each, and when. Disabling or moving one replays
+ * the run.
+ */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../engine/index.ts';
-import { readingsIn } from '../../../engine/internal.ts';
+import { readingsInTemplate } from '../../../engine/internal.ts';
 import { changeDecision, decisionsOf, resetDecisions } from '../../../store/run/decisions.ts';
 import type { Decision } from '../../../store/run/decisions.ts';
 import { duration, wholeSeconds } from '../../../i18n/format.ts';
 import { loadDecisions, loadFaultMessages } from '../../../i18n/catalogues.ts';
 import type { DecisionMessages } from '../../../i18n/decisions/en.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
-import { textOf } from '../../base/controls.ts';
+import { systemMessage } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { storyTime } from '../../base/story-clock.ts';
@@ -64,7 +67,7 @@ export function DecisionsPanel() {
             says={says}
             decision={decision}
             what={
-              textOf(shell, `decision.${decision.id}`) ??
+              systemMessage(shell, `decision.${decision.id}`) ??
               capital(interventionPhrase({ hand }, decision))
             }
             seen={seen(decision)}
@@ -76,21 +79,24 @@ export function DecisionsPanel() {
   );
 }
 
-/** The text `decision.ID.seen`, with its readings as they were just before that decision. */
+/**
+ * Returns a function that gives what was known before a decision: the text `decision.ID.seen`, filled in with the
+ * metrics at that time.
+ */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();
   const run = useApp((state) => state.run);
-  const templateOf = ({ id }: Decision) => textOf({ system }, `decision.${id}.seen`);
+  const templateOf = ({ id }: Decision) => systemMessage({ system }, `decision.${id}.seen`);
   const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
   const explained = decisions.filter(templateOf);
   const all = system?.record.readings ?? {};
-  const names = new Set(explained.flatMap((one) => readingsIn(templateOf(one)!)));
+  const names = new Set(explained.flatMap((one) => readingsInTemplate(templateOf(one)!)));
   const readings = Object.fromEntries(Object.entries(all).filter(([name]) => names.has(name)));
   const times = explained.map(before).toSorted((a, b) => a - b);
   const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
   return (decision) => {
     const template = templateOf(decision);
-    // Dashes hold the place of the numbers until they are measured.
+    // Until the metrics have been measured, use nulls, which are shown as dashes.
     const values =
       results[0]?.[times.indexOf(before(decision))] ??
       Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
@@ -113,7 +119,7 @@ function Row(props: {
   const isPast = useApp(({ playhead }) => playhead >= at);
   const slider = useRef<HTMLInputElement>(null);
   const [dragged, setDragged] = useState<Micros | null>(null);
-  // The run is replayed on release. React's onChange fires at every move; the DOM's own event does not.
+  // Replay only on release: React's onChange fires on every move, but the native `change` event does not.
   useEffect(() => {
     const input = slider.current!;
     const commit = (): void => {
@@ -128,7 +134,7 @@ function Row(props: {
     <li data-off={off ? '' : undefined} data-past={isPast && !off ? '' : undefined}>
       <b className="decision-time">{time}</b>
       <span className="decision-what">
-        <b>{textOf(shell, `by.${by}`) ?? by}:</b> {what}
+        <b>{systemMessage(shell, `by.${by}`) ?? by}:</b> {what}
       </span>
       <button
         type="button"

@@ -1,4 +1,3 @@
-/** The context shared by all editor components: the draft, its problems and the messages. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario, Problem } from '../../../engine/index.ts';
@@ -23,7 +22,6 @@ export interface EditorContextValue {
 
 export const EditorContext = createContext<EditorContextValue | null>(null);
 
-/** Throws if called outside the editor, which is a programming error. */
 export function useEditor(): EditorContextValue {
   const context = use(EditorContext);
   if (!context) throw new Error('outside the editor');

@@ -1,4 +1,3 @@
-/** The editor's section for named cuts: each cut's links and the names of its sides. */
 import type { NamedCut } from '../../../engine/index.ts';
 import { cutSides, newCut, withSideName } from '../../../store/editor/cuts.ts';
 import type { CutSide } from '../../../store/editor/cuts.ts';
@@ -11,7 +10,7 @@ import { FieldFrame, NameField, PicksField, fieldId, useFieldValidation } from '
 import { AddButton, Item, Section } from './folds.tsx';
 import { useAppend } from './topology-sections.tsx';
 
-/** The first nine cuts get a digit shortcut. */
+/** The first nine named cuts can be triggered with the keys 1 to 9. */
 const KEYS = 9;
 
 export function NamedCuts() {
@@ -50,7 +49,8 @@ function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut })
   const { editor, draft, says: text } = useEditor();
   const sides = cutSides(draft, cut);
   const choose = (fibres: readonly string[]) => {
-    // Each link keeps its cut position; a newly added link is cut in the middle.
+    // Links already in the cut keep the point at which they are cut; a newly added link is cut in the middle (500
+    // per mille).
     const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
     const next = { ...cut, fibres: [...fibres], ...(where && { where }) };
     editor.edit(null, (now) => withValue(now, ['cuts', index], next));
@@ -79,7 +79,7 @@ function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut })
   );
 }
 
-/** Input for a side's name. If left empty, the side is named after its sites. */
+/** Input for the name of one side of a partition. If left empty, the side is named after its sites. */
 function SideName(props: {
   readonly index: number;
   readonly cut: NamedCut;

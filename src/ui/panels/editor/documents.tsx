@@ -1,4 +1,3 @@
-/** Saves the draft to a file, opens one, or shares it as a link. */
 import { useMemo, useState } from 'react';
 import { draftLink, draftText, readDraft, reducedIn } from '../../../store/editor/draft.ts';
 import { CopyField } from '../../base/copy-field.tsx';
@@ -8,7 +7,6 @@ import { ReachNote } from '../share/reach-note.tsx';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../text/problem-text.ts';
 
-/** A file name for the draft; "scenario.json" if its name is unsuitable. */
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
 

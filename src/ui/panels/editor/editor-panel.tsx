@@ -1,4 +1,3 @@
-/** The scenario editor: builds a custom system from the current scenario or any other. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -27,7 +26,6 @@ import { Fibres, Hosts, Sites } from './topology-sections.tsx';
 import { Timeline } from './timeline-part.tsx';
 import './editor.css';
 
-/** Maximum number of problems listed at once. */
 const MOST_LISTED = 8;
 
 export function EditorPanel() {
@@ -87,7 +85,6 @@ function LoadedEditor({
   );
 }
 
-/** Handles the standard undo and redo shortcuts, whichever field has the focus. */
 function useUndoKeys(editor: Editor): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -116,7 +113,6 @@ function GeneralSection() {
   );
 }
 
-/** The always-visible footer: file errors, validation status, the problem list, and Run, Undo and Redo. */
 function Footer({ refusal }: { readonly refusal: string | null }) {
   const words = useMessages();
   const actions = useActions();

@@ -1,4 +1,3 @@
-/** The editor's form fields: labelled native inputs, each with its validation message. */
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { withValue } from '../../../store/editor/edits.ts';
@@ -40,7 +39,6 @@ function useProblem(path: string, within: boolean) {
   return { text: warning ? scenarioWarningText(context, warning) : null, isWrong: false };
 }
 
-/** A field's ARIA attributes and message element for its error or warning, if any. */
 export function useFieldValidation(path: string, within = false) {
   const { text, isWrong } = useProblem(path, within);
   const id = `${fieldId(path)}-wrong`;
@@ -49,7 +47,7 @@ export function useFieldValidation(path: string, within = false) {
       text === null
         ? {}
         : ({ ...(isWrong && { 'aria-invalid': true }), 'aria-describedby': id } as const),
-    // For fieldsets, which do not support aria-invalid.
+    // Only `aria-describedby`, for fieldsets, which do not support `aria-invalid`.
     described: text === null ? {} : { 'aria-describedby': id },
     note: text !== null && (
       <span className="edit-wrong" data-odd={isWrong ? undefined : ''} id={id}>
@@ -252,7 +250,6 @@ export function CheckField({ path, label }: { readonly path: string; readonly la
   );
 }
 
-/** A group of checkboxes for choosing any subset of the options. */
 export function PicksField(props: {
   readonly path: string;
   readonly label: string;

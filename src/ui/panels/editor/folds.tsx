@@ -1,4 +1,3 @@
-/** The editor's collapsible sections and items, which expand on demand or to show an error. */
 import type { MouseEvent, ReactNode } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { count } from '../../../i18n/format.ts';
@@ -10,7 +9,6 @@ import { thingName } from '../../text/problem-text.ts';
 
 type SectionName = keyof EditorMessages['sections'];
 
-/** Number of validation errors at or under the given paths. */
 function useErrorCount(paths: readonly string[]): number {
   const { problems } = useEditor();
   return problems.filter(({ path }) =>
@@ -58,7 +56,7 @@ export function Section(props: {
 }
 
 export function Item(props: {
-  /** The item's path in the draft, such as "fibres.2". */
+  /** The item's path in the draft scenario, such as "fibres.2". */
   readonly path: string;
   readonly detail: string;
   readonly title?: string;

@@ -1,4 +1,3 @@
-/** Edits a latency: the distribution, its parameters and the resulting typical values. */
 import { useMemo } from 'react';
 import type { LatencySpec } from '../../../engine/index.ts';
 import { LATENCY_KINDS, latencyAs } from '../../../store/editor/latency.ts';
@@ -17,7 +16,6 @@ const NUMBERS = {
   mixture: [],
 } as const;
 
-/** Fallback shown while the field has no latency. */
 const NONE: LatencySpec = { kind: 'constant', micros: 16_000 };
 
 export function LatencyField({ path, label }: { readonly path: string; readonly label: string }) {
@@ -56,7 +54,6 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
 
 type Mixed = Extract<LatencySpec, { kind: 'mixture' }>['parts'];
 
-/** Edits a mixture's components. Each message samples one component, chosen by weight. */
 function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }) {
   const { says: text } = useEditor();
   const set = useSet();
@@ -111,7 +108,6 @@ function LatencySummary({
   return <p className="second">{text.comesTo({ half, rare })}</p>;
 }
 
-/** A latency field that a checkbox turns on or off. */
 export function OptionalLatency(props: {
   readonly path: string;
   readonly label: string;

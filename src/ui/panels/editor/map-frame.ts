@@ -1,4 +1,3 @@
-/** Geometry of the editor's small map: its geographic bounds and the projection of sites. */
 import type { Scenario } from '../../../engine/index.ts';
 
 export interface GeoBounds {
@@ -68,7 +67,6 @@ export function placeAt(frame: GeoBounds, x: number, y: number): Place {
   };
 }
 
-/** A single SVG path for the land polygons that intersect the frame. */
 export function landPath(
   frame: GeoBounds,
   rings: readonly (readonly (readonly [number, number])[])[],

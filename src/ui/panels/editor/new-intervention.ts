@@ -1,4 +1,3 @@
-/** Default values for new timeline interventions, using the first applicable host, link or client. */
 import { needsLog, setPath, modePreset } from '../../../engine/index.ts';
 import { datatypeActions } from '../../../store/editor/services.ts';
 import type { Intervention, Scenario } from '../../../engine/index.ts';
@@ -27,7 +26,6 @@ export const EDITOR_INTERVENTION_KINDS = [
 ] as const satisfies readonly Intervention['kind'][];
 export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
 
-/** The links that are still cut at the end of the timeline. */
 function leftCut({ timeline }: Scenario): string[] {
   const cut = new Set<string>();
   for (const act of timeline.toSorted((a, b) => a.at - b.at)) {

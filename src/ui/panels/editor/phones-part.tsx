@@ -1,4 +1,3 @@
-/** The editor's clients section: each client's site, host, key and timeout. */
 import type { ClientSettings, Workload } from '../../../engine/index.ts';
 import { freshId, removeEntity } from '../../../store/editor/edits.ts';
 import { withServiceOf } from '../../../store/editor/services.ts';
@@ -113,7 +112,6 @@ const defaultWorkload = (keys: string[]): Workload => ({
   payMax: 20,
 });
 
-/** Edits a client's automatic workload of reads and payments on random keys. */
 function WorkloadFields(props: {
   readonly path: string;
   readonly client: ClientSettings;

@@ -1,4 +1,3 @@
-/** The editor's services section: each service's mode, hosts, quorum settings and keys. */
 import type { ServiceSettings } from '../../../engine/index.ts';
 import { freshId, withValue } from '../../../store/editor/edits.ts';
 import { withHosts, withoutService, withoutWallet } from '../../../store/editor/services.ts';
@@ -77,7 +76,6 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
   );
 }
 
-/** Fields for the replication factor, consistency levels, quorum type and read repair. */
 function QuorumFields({
   path,
   settings,

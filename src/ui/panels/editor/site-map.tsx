@@ -1,4 +1,3 @@
-/** The editor's map of sites and links. Sites are moved by dragging or with the arrow keys. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { PointerEvent } from 'react';
 import { MUMBAI } from '../../../atlas/mumbai.ts';
@@ -34,7 +33,6 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 /** SVG units moved before a press becomes a drag. */
 const SLOP = 4;
 
-/** State of a site drag, in SVG units. */
 interface Grip {
   readonly from: { readonly x: number; readonly y: number };
   /** Offset from the pointer to the site's centre, so that the site does not jump to the pointer. */
@@ -65,8 +63,8 @@ function useLand(draft: Scenario): Rings {
 }
 
 /**
- * The map's bounds, fixed while the sites stay inside. Otherwise a site dragged at the edge would not appear to
- * move.
+ * The map's bounds, kept fixed while the sites stay inside. If they followed the sites, dragging an outermost site
+ * would not appear to move it.
  */
 function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
   const places = sitesWithCoordinates(draft);
@@ -87,7 +85,6 @@ function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
   return [frame, () => setSaved(null)];
 }
 
-/** The ids of the sites whose labels do not overlap an earlier visible label. */
 function legible(
   points: readonly (readonly [id: string, at: { readonly x: number; readonly y: number }])[],
 ): ReadonlySet<string> {
@@ -191,7 +188,6 @@ function SiteHandle(props: {
     );
     props.tell(site.id, lon, lat);
   };
-  /** The pointer's position in SVG units. */
   const pointer = ({ clientX, clientY }: PointerEvent): { x: number; y: number } => {
     const box = props.stage.current?.getBoundingClientRect();
     const scale = box ? MAP.width / box.width : 1;

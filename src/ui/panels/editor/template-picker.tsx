@@ -1,4 +1,3 @@
-/** Chooses the draft's starting point: the current run, a built-in scenario or the minimal system. */
 import { useState } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import {

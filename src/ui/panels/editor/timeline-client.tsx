@@ -1,4 +1,3 @@
-/** Editor fields for a client's scripted intervention: a move, a read, a write or a manual reply. */
 import type { Intervention, ServiceSettings } from '../../../engine/index.ts';
 import { withValue } from '../../../store/editor/edits.ts';
 import {

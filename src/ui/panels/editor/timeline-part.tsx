@@ -1,4 +1,3 @@
-/** The editor's timeline section: the scripted interventions, each with its time and target. */
 import { SECOND } from '../../../engine/internal.ts';
 import type { Intervention, SetWhat } from '../../../engine/index.ts';
 import { withValue } from '../../../store/editor/edits.ts';
@@ -56,7 +55,6 @@ export function Timeline() {
   );
 }
 
-/** Summarises an intervention's targets by name. */
 function detailOf(words: Messages, text: EditorMessages, act: Intervention): string {
   if ('fibres' in act) return act.fibres.map((id) => fibreName(words, id)).join(', ');
   if ('pairs' in act) {
@@ -103,7 +101,6 @@ function InterventionFields({
   );
 }
 
-/** The fields specific to the intervention's kind. */
 function KindFields({ path, act }: { readonly path: string; readonly act: Intervention }) {
   const { says: text } = useEditor();
   switch (act.kind) {
@@ -175,7 +172,8 @@ function Cables({
       options={draft.fibres.map(({ id }) => ({ value: id, label: fibreName(words, id) }))}
       chosen={act.fibres}
       onChoose={(fibres) => {
-        // Each link keeps its cut position; a newly added link is cut in the middle.
+        // Links already in the cut keep the point at which they are cut; a newly added link is cut in the middle
+        // (500 per mille).
         const marks = where && {
           where: fibres.map((id) => where[act.fibres.indexOf(id)] ?? 500),
         };
@@ -303,7 +301,6 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
   );
 }
 
-/** Fields for a membership change: the service and its new voters. */
 function Members({ path, act }: { readonly path: string; readonly act: Of<'members'> }) {
   const words = useMessages();
   const { draft, says: text } = useEditor();
@@ -330,7 +327,6 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
   );
 }
 
-/** Fields for a mode switch: the service and its new mode. */
 function Switch({ path }: { readonly path: string }) {
   const words = useMessages();
   const { draft, says: text } = useEditor();

@@ -1,4 +1,3 @@
-/** The editor's topology sections: sites, links and hosts. */
 import { useMemo, useState } from 'react';
 import type { Fibre, LatencySpec, Scenario } from '../../../engine/index.ts';
 import { freshId, withValue, removeEntity } from '../../../store/editor/edits.ts';

@@ -16,8 +16,8 @@ function cellText(cell: CsvCell): string {
 }
 
 /**
- * Merges several systems' tables: a first column `heading` names each row's system, followed by the union of their
- * columns. A single table is returned unchanged.
+ * Merges the tables of runs compared side by side: a first column, titled `heading`, names each row's run, and the
+ * union of their columns follows. A single table is returned unchanged.
  */
 export function mergeTables(
   heading: string,

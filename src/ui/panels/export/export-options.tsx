@@ -1,4 +1,3 @@
-/** The export options besides the link: map image, metrics, run file and history. */
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { runFileText } from '../../../store/persistence/documents.ts';
@@ -16,11 +15,10 @@ import { headingOf, pngPicture, svgPicture } from './picture.ts';
 
 interface ExportOptionsProps {
   readonly says: ShareMessages;
-  /** True to start expanded, when the panel offers nothing else. */
   readonly open: boolean;
 }
 
-/** `save` builds one file, or one per system, and downloads them. `failed` is true if the last attempt failed. */
+/** `save` builds and downloads one file, or one per compared run. `failed` is true if the last attempt failed. */
 function useSaving() {
   const { app } = useShell();
   const [failed, setFailed] = useState(false);
@@ -44,7 +42,6 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
   const actions = useActions();
   const at = useApp((state) => state.slice.time);
   const { save, failed } = useSaving();
-  // The states of all systems on screen.
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   const svg = async () => {
     const systems = states().map(async (state) => {
@@ -53,7 +50,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
     });
     return svgPicture(words, await Promise.all(systems));
   };
-  /** Builds a CSV. `heading` names the column that identifies the system when there are several. */
+  /** Builds a CSV. When several runs are compared, `heading` is the title of the column that names each row's run. */
   const table = async (
     heading: string,
     tableOf: (source: MetricsExportSource) => Table,
@@ -65,7 +62,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
     }));
     return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
   };
-  // A run file holds one run, so write one file per system.
+  // A run file holds one run, so a side-by-side comparison is saved as several files.
   const run = async (): Promise<Blob | readonly Blob[]> => {
     const files = states().map(
       (state) => new Blob([runFileText(state.run, state.playhead)], { type: 'application/json' }),

@@ -1,6 +1,6 @@
 /**
- * Exports the metrics as tables. Each row has a language-independent name, a value, its total, a unit and the
- * localised label.
+ * Exports the metrics as tables. Each row has a language-independent name, a value, the total that the value is
+ * out of, a unit and a localised label.
  */
 import { focusOf } from '../../../store/run/focus.ts';
 import { currentMode } from '../../../store/run/main-service.ts';
@@ -32,7 +32,6 @@ const MICROS_A_MS = 1000;
 const inMs = (micros: number | null): number | null =>
   micros === null ? null : micros / MICROS_A_MS;
 
-/** All metrics at the playhead. */
 export function totals(source: MetricsExportSource): Table {
   return [
     ['name', 'value', 'of', 'unit', 'means'],
@@ -60,7 +59,6 @@ function runRows({ words, state }: MetricsExportSource): readonly Row[] {
   ];
 }
 
-/** Rows for availability and consistency. */
 function meterRows({ words, meters, state }: MetricsExportSource): readonly Row[] {
   const { slice } = state;
   const { answered, sinceStart } = words.meters;
@@ -115,7 +113,6 @@ function latencyRows({ meters, state: { slice } }: MetricsExportSource): readonl
   });
 }
 
-/** Rows for stale reads, divergence, lost writes and message counts. */
 function replicaRows({
   words,
   meters,

@@ -1,6 +1,6 @@
 /**
- * Exports the map as a standalone image, with the caption above and the phones' values and verdict below. It has
- * no external references, and all colours are inlined.
+ * Exports the map as a standalone image, with the caption above, and the clients' values and the verdict below. It
+ * has no external references, and all colours are inlined.
  */
 import { currentMode } from '../../../store/run/main-service.ts';
 import { outcomesOf } from '../../../store/run/recounts.ts';
@@ -16,13 +16,15 @@ import { evidenceContext, violationText, plainHeadline } from '../../text/eviden
 import { EMBEDDED_FONT_FAMILY, embeddedFontsStyle } from './font.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
 
-/** Margin between the text and the image's edge, in pixels. */
 const MARGIN = 20;
 const LINE = 1.35;
 /** PNG width in pixels, enough for a projector. */
 const PNG_WIDTH = 1920;
 
-/** Selects the tether lines to the phones, which are omitted because the image lists the phones below the map. */
+/**
+ * Selects the lines from map pins to client cards. They are omitted because the image lists the clients below the
+ * map.
+ */
 const TETHER_SELECTOR = '.map-tether';
 
 interface TextBlock {
@@ -31,7 +33,6 @@ interface TextBlock {
   readonly weight: 400 | 700;
 }
 
-/** Word-wraps text to `width` pixels. */
 export function wrapImageText({ text, size, weight }: TextBlock, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
@@ -61,15 +62,13 @@ function block(said: readonly TextBlock[], top: number, width: number) {
 const said = (broken: string | null): readonly TextBlock[] =>
   broken === null ? [] : [{ text: broken, size: 16, weight: 700 }];
 
-/** A compared system's heading: its number, counted from the left, and its mode. */
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The caption as if the run were locked, so that it contains no call to action. */
+/** The caption as a locked run would show it, which leaves out prompts to click or tap. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 
-/** The text above a map. `heading` names a compared system; a single system uses the run's title, if any. */
 function above(words: Messages, state: State, heading: string | null): readonly TextBlock[] {
   const caption = captionOf(words, state);
   const first = heading ?? state.title;
@@ -80,7 +79,6 @@ function above(words: Messages, state: State, heading: string | null): readonly 
   ];
 }
 
-/** The text below a map: the verdict, the phones' values, and the mode and time. */
 export function below(words: Messages, state: State): readonly TextBlock[] {
   const { scenario, slice } = state;
   const { operations, violations, verdict } = slice;
@@ -111,7 +109,7 @@ const nextFrame = (): Promise<void> =>
     requestAnimationFrame(() => resolve());
   });
 
-/** Captures the painter's next frame as SVG, by temporarily replacing the canvas's `getContext`. */
+/** Captures the next frame of the message animation as SVG, by temporarily replacing the canvas's `getContext`. */
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
@@ -122,7 +120,6 @@ async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   return context.markup;
 }
 
-/** Jumps all finite animations on the map to their end. */
 function settleMotion(mapElement: Element): void {
   for (const animation of mapElement.getAnimations({ subtree: true })) {
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
@@ -137,7 +134,7 @@ const STRIPES =
 const striped = (width: number, height: number): string =>
   `${STRIPES}<rect width="${width}" height="${height}" fill="none" stroke="url(#broken)" stroke-width="16"/>`;
 
-/** A system to include in the image. `broken` describes its injected bugs, or is null. */
+/** A run to include in the image. `broken` describes its injected bugs, or is null. */
 export interface Pictured {
   readonly state: State;
   readonly broken: string | null;
@@ -168,10 +165,8 @@ async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   return { width, height, markup };
 }
 
-/** Gap between two systems, in pixels. */
 const GAP = 12;
 
-/** Lays out the maps side by side, top-aligned, each with its text above and below. */
 function besideEachOther(
   words: Messages,
   systems: readonly Pictured[],
@@ -196,7 +191,7 @@ function besideEachOther(
   return { markup: columns.join(''), bottom: Math.max(...feet.map(({ bottom }) => bottom)) };
 }
 
-/** Renders the maps of all systems as an SVG document. Rejects if a map is not mounted. */
+/** Renders the map of each given run into one SVG document. Rejects if a map is not mounted. */
 export async function svgPicture(words: Messages, systems: readonly Pictured[]): Promise<string> {
   const mapElements = [...document.querySelectorAll<HTMLElement>('.map-stage')];
   const probe = mapElements[0]?.querySelector<HTMLElement>('.map-probe');
@@ -230,7 +225,6 @@ function isTextDrawn(context: CanvasRenderingContext2D, scale: number): boolean 
   return data.some((value, i) => value !== data[i % 4]);
 }
 
-/** Rasterises the SVG to PNG, for programs that do not accept SVG. */
 export async function pngPicture(svg: string): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;

@@ -38,7 +38,6 @@ export function paintOf(value: string): Paint {
   return { colour: `#${[red, green, blue].map((part) => hex(part * scale)).join('')}`, opacity };
 }
 
-/** True if the element is hidden, fully transparent or scaled to zero. */
 function unseen(style: CSSStyleDeclaration): boolean {
   const [a = 1, b = 0, c = 0, d = 1] =
     style.transform.match(/-?[\d.]+(?:e-?\d+)?/g)?.map(Number) ?? [];

@@ -1,4 +1,3 @@
-/** Lists the active faults, whether injected by the user or the scenario, each with a button to end it. */
 import { messageText } from '../../text/message-intervention-text.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../../store/state/state.ts';
@@ -13,7 +12,7 @@ import { useActions } from '../../base/context.ts';
 interface ActiveFault {
   readonly key: string;
   readonly what: string;
-  /** Label of the button that ends the fault. Empty for a storm, which only ends by itself. */
+  /** Label of the button that ends the fault. Empty for a storm (timed message loss), which cannot be ended early. */
   readonly how: string;
   readonly end: UntimedIntervention | null;
 }

@@ -37,7 +37,10 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
   return nameOf(site) === nameOf(id) ? shortPlaceName(words, site) : nameOf(id);
 };
 
-/** The intervention that blocks (or holds) all these pairs, or reopens them if they all are already. */
+/**
+ * The intervention that blocks (or holds) all these host pairs, or reopens them if all are already blocked (or
+ * held).
+ */
 function togglePairs(
   pairs: readonly DirectedHostPair[],
   on: readonly DirectedHostPair[],

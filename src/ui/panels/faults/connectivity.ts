@@ -1,4 +1,3 @@
-/** Connectivity between replicas: the state of each direction, and which hosts are isolated. */
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { LinkState } from '../../../i18n/faults/shapes.ts';
 import type { HostNow } from './use-fault-panel-context.ts';

@@ -1,10 +1,12 @@
-/** Notice text for an intervention, including the case where its target message does not exist in this run. */
 import type { Notice } from '../../../store/state/state.ts';
 import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-text.ts';
 import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** Notice for an intervention whose target message does not exist, as can happen after a mode change. */
+/**
+ * Notice for an intervention aimed at one network message that this run never sends, as can happen after a mode
+ * change.
+ */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

@@ -1,4 +1,3 @@
-/** The fault tools' additions to the map: marks, tags, the storm tool, menu actions and accessible labels. */
 import type { State } from '../../../store/state/state.ts';
 import type { ReplicaFrame, App, Frame } from '../../../store/state/app.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
@@ -35,12 +34,12 @@ export function faultMapLayers(props: {
   readonly says: FaultMessages;
   readonly state: Pick<State, 'scenario' | 'slice' | 'panel'>;
   readonly replicas: readonly ReplicaFrame[];
-  /** Duration of the storm being aimed, or null if there is none. */
+  /** Duration of the draggable storm (which makes links lossy) that the user is placing, or null if there is none. */
   readonly storm: number | null;
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
   readonly isOneOfSeveral: boolean;
-  /** Returns a frame's messages as the painter draws them. */
+  /** Returns a frame's in-flight messages as the dots drawn on the map. */
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly onAim: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {

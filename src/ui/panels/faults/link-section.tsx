@@ -1,4 +1,3 @@
-/** The faults panel's link section: controls for one link, and a table of all links. */
 import { oneWayCutBlock, LIMITS } from '../../../engine/index.ts';
 import { crossingNow, losingNow, setIntervention } from '../../../store/run/fault-settings.ts';
 import { duration } from '../../../i18n/format.ts';

@@ -1,4 +1,7 @@
-/** Icons for a direction's state: disc = open, cross = blocked, bars = held, gap = cut, ring = host down or paused. */
+/**
+ * Icons for the state of one direction between two hosts: disc = open, cross = blocked, bars = messages held, gap
+ * = cut, ring = host down or paused.
+ */
 import type { LinkState } from '../../../i18n/faults/shapes.ts';
 
 const PATHS: Readonly<Record<LinkState, string>> = {

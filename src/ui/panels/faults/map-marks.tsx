@@ -1,4 +1,3 @@
-/** Draws faults on the map: degraded links, blocked or held directions, and tags with the amounts. */
 import { oneWayCutBlock } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { CableCurve } from '../../../render/cable-curve.ts';
@@ -27,7 +26,6 @@ interface MarksProps {
 
 const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
 
-/** A small one-line label on the map. */
 function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
   return (
     <g className="map-tag">
@@ -39,7 +37,10 @@ function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number
   );
 }
 
-/** Draws storm waves, one-way chevrons, and block and hold marks, between the cables and the messages. */
+/**
+ * Draws faults on the cables: waves for a storm, chevrons for a one-way link, and icons for blocked or held
+ * messages. This layer lies between the cables and the messages.
+ */
 export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
   const { faults, cuts } = slice;
   return (
@@ -65,12 +66,15 @@ function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
   );
 }
 
-/** Distance of a block or hold mark from the receiving node, per mille of the path. */
+/** Distance of a "blocked" or "held" icon from the receiving node, per mille of the path. */
 const RECEIVER_OFFSET = 240;
 
 type Pair = readonly [from: string, to: string];
 
-/** Replaces the host pairs of an active named one-way cut with its cables, so that only those are marked. */
+/**
+ * A named one-way cut blocks many host pairs. Replaces those pairs with the cables that the cut crosses, so that
+ * only those cables are marked.
+ */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
   { layout, tongue: context }: MarksProps,
@@ -106,7 +110,7 @@ function BlockedDirections(props: MarksProps) {
     if (!found) return null;
     const { way: path, direct, towards } = found;
     const [from, to] = pair;
-    // An isolated host has its own tag; dotted lines to every other host would clutter the map.
+    // An isolated host already has a label saying so; dotted lines to every other host would clutter the map.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
     const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
     const back = towards === 'b' ? 'a' : 'b';
@@ -179,7 +183,6 @@ export function strainOf(
     .join(' ');
 }
 
-/** Short descriptions of a link's faults. */
 export function linkFaultTexts(
   { says: messages, scenario }: FaultTextContext,
   { faults }: RunSummary,
@@ -196,8 +199,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Short descriptions of a replica's faults, except crash and pause, which its lamp shows. Tags omit partial
- * blocks, which the map shows with chevrons.
+ * Short descriptions of a replica's faults, except crash and pause, which its status light shows. The map's labels
+ * (`plates`) also omit blocks towards only some hosts, which are drawn as chevrons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,
@@ -237,7 +240,7 @@ function muteText(
   }
 }
 
-/** Draws a tag on each faulty link and under each faulty replica's value label, above the messages. */
+/** Draws a text label on each faulty link and under each faulty replica's value. This layer lies above the messages. */
 export function FaultTags({ layout, tongue: context, slice }: MarksProps) {
   const size = tagSize(layout);
   const small = layout.kind === 'phone';
@@ -260,7 +263,7 @@ export function FaultTags({ layout, tongue: context, slice }: MarksProps) {
   }
   for (const curve of layout.cables) {
     const faultTexts = linkFaultTexts(context, slice, curve.fibre);
-    // On a phone the waves are enough to show a storm, so tags show only amounts.
+    // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
     const text = faultTexts.filter((part) => !small || part !== context.says.tag.storm).join(' · ');
     const oneWay = strainOf(slice, { ...curve, id: curve.fibre }).includes('one-way');
     if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));

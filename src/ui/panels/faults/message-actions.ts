@@ -1,4 +1,3 @@
-/** The interventions available for a message in flight. */
 import type { Micros } from '../../../engine/index.ts';
 import { messageOf, messageIntervention } from '../../../store/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
@@ -9,7 +8,7 @@ import { amountAsked } from '../../text/phone-text.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** Duration of a timed hold: long enough for the message to arrive after any that it raced with. */
+/** How long a message is delayed by a timed hold: long enough to arrive after any message that it was racing with. */
 const TIMED_HOLD: Micros = 1_000_000;
 
 /** Describes a message and its operation: "Asha’s request · pay ₹400". */
@@ -26,7 +25,6 @@ export function flightText(
   return `${text} · ${amount === 0 ? map.check : map.request({ amount })}`;
 }
 
-/** A message's actions: drop, hold or release, and duplicate. `more` adds a timed hold. */
 export function messageActions(
   { says: { message: messages }, scenario }: FaultTextContext,
   app: App,

@@ -40,7 +40,8 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // Cleared after an action, so that a second press does not affect the next message.
+  // The selected message. Cleared after an action, so that a second press does not affect the next message in the
+  // list.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

@@ -38,8 +38,8 @@ interface ToolProps {
 }
 
 /**
- * A message's hit position: where it is painted or, if its client's pin covers it, just beside the pin along its
- * path. A reply spends most of its flight under the pin.
+ * Where a message can be tapped: where it is drawn or, if its client's map pin covers it, just beside the pin. A
+ * reply spends most of its flight under the pin.
  */
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;
@@ -138,7 +138,6 @@ function Spots(props: ToolProps) {
   );
 }
 
-/** The actions for a single tapped message, or a menu to choose among several. */
 function offered(
   { tongue: context, app }: ToolProps,
   frame: Frame,
@@ -154,7 +153,7 @@ function offered(
   return { ...first!, more, menu: isOne ? textOf(chosen[0]!) : context.says.message.which };
 }
 
-/** In a comparison, notes that an intervention's target message does not exist in this system. */
+/** In a side-by-side comparison, says that the message targeted by an intervention does not exist in this run. */
 function NoSuchMessageNote({ tongue: context }: ToolProps) {
   const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
   const interventions = useApp(({ run }) => run.interventions);

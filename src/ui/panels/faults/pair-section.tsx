@@ -1,4 +1,3 @@
-/** The faults panel's connectivity section: the grid, and controls for one pair of hosts. */
 import { useState } from 'react';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';

@@ -1,4 +1,3 @@
-/** The faults panel ("Break more"): select a target and inject a fault. The map stays usable beside it. */
 import { useEffect } from 'react';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useScreen, useShell } from '../../base/context.ts';

@@ -1,4 +1,3 @@
-/** The faults panel's phone section: moves a client to another replica. */
 import { useState } from 'react';
 import { personName } from '../../../i18n/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';

@@ -1,4 +1,3 @@
-/** Buttons for a few realistic values, and an input for any other value. */
 import { useId, useState } from 'react';
 
 export interface Preset {

@@ -1,4 +1,3 @@
-/** A row of radio buttons styled as tiles, operable by arrow keys or touch. */
 import { useId } from 'react';
 
 export function RadioTiles<T extends string | number>(props: {

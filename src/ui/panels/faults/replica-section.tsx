@@ -1,4 +1,3 @@
-/** The faults panel's replica section: crash and pause, clock skew and disk latency. */
 import { useState } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
 import { LIMITS } from '../../../engine/index.ts';

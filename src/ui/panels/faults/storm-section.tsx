@@ -1,4 +1,3 @@
-/** The faults panel's storm section: choose a duration, then aim the storm on the map. */
 import { useState } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
@@ -35,7 +34,8 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
-            // Wait a frame: closing the panel first restores the focus, and then the storm tool takes it.
+            // Wait a frame, so that the closing panel restores the keyboard focus before the draggable storm takes
+            // it.
             requestAnimationFrame(() => screen.setState({ storm: lasts }));
           }}
         >

@@ -1,6 +1,6 @@
 /**
- * Aims a storm by dragging or with the arrow keys. On release it hits the cables under it. Simulated time is held
- * meanwhile, as during a stroke.
+ * The draggable storm, also moved with the arrow keys. On release it makes the cables under it lossy. Simulated
+ * time is paused while it is being placed.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
@@ -37,7 +37,7 @@ const middleOf = (layout: MapLayout): Point => {
   return { x: sum.x / Math.max(1, nodes.length), y: sum.y / Math.max(1, nodes.length) };
 };
 
-/** Holds simulated time while the tool is mounted, and handles Escape wherever the focus is. */
+/** Pauses simulated time while the storm tool is mounted, and handles Escape wherever the focus is. */
 function useHold(onHold: (held: boolean) => void, onLeave: () => void): void {
   const latest = useRef({ onHold, onLeave });
   useEffect(() => {
@@ -101,7 +101,7 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
     setAt(clamped({ x: at.x + step.x * far, y: at.y + step.y * far }));
   };
   return (
-    // Stop presses on the tool from starting a stroke or tap on the map.
+    // Stop presses on the tool from also starting a tap or a cable-cutting drag on the map.
     <div className="storm-tool" onPointerDown={(event) => event.stopPropagation()}>
       <StormPicture layout={layout} at={at} radius={radius} under={under} />
       <button
@@ -117,7 +117,8 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
           grip.current = null;
         }}
         onKeyDown={onKeyDown}
-        // A pointer releases the storm by dragging; only keyboard and screen-reader clicks release it here.
+        // With a pointer, the storm is dropped at the end of a drag. This handles only keyboard and screen-reader
+        // clicks (`detail` is 0).
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">
@@ -133,7 +134,6 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
   );
 }
 
-/** Draws the storm cloud and highlights the cables that it would hit. */
 function StormPicture({
   layout,
   at,

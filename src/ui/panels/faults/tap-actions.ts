@@ -1,4 +1,4 @@
-/** The fault actions offered on tapping a value label or cable, each with one realistic preset amount. */
+/** The fault actions offered on tapping a replica or cable on the map, each with one realistic preset amount. */
 import { SECOND } from '../../../engine/internal.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../../store/state/state.ts';
@@ -24,7 +24,6 @@ export interface TapActionContext {
   readonly slice: RunSummary;
   readonly hosts: readonly HostNow[];
   readonly act: (intervention: UntimedIntervention) => void;
-  /** Opens the faults panel with this target selected. */
   readonly aim: (aim: Partial<FaultSelection>) => void;
 }
 

@@ -1,4 +1,3 @@
-/** The context shared by the faults panel's sections: current state, messages and the intervene callback. */
 import { useMemo } from 'react';
 import type { HostFault } from '../../../engine/index.ts';
 import type { State, UntimedIntervention } from '../../../store/state/state.ts';
@@ -10,7 +9,6 @@ import { useApp, useShell } from '../../base/context.ts';
 import { faultTextContext } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** A host's current state and faults. */
 export interface HostNow extends HostFault {
   readonly host: string;
   readonly up: boolean;

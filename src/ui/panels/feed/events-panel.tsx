@@ -1,4 +1,3 @@
-/** The run in two views: the event log and the space-time diagram. */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
@@ -10,7 +9,7 @@ import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { FeedView } from './feed-view.tsx';
 import '../../base/panel/inside.css';
 
-/** Lazy-loaded, because the diagram's code is many times larger than the log's. */
+/** The space-time diagram is lazy-loaded, because its code is many times larger than the event log's. */
 const loadPicture: Load<ComponentType> = async () =>
   (await import('../space-time/space-time-view.tsx')).SpaceTimeView;
 
@@ -21,7 +20,7 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
   const { openPanel } = useActions();
   const { app } = useShell();
   const show = (view: (typeof VIEWS)[number]) => {
-    // Clear any earlier target, so that the diagram opens at the playhead.
+    // Forget any operation or time that the diagram was last asked to show, so that it opens at the playhead.
     if (view === 'space-time') focusDiagramOn(app, null);
     openPanel(view);
   };

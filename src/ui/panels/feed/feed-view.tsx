@@ -1,4 +1,3 @@
-/** The event log: events up to the playhead as sentences, newest first. */
 import { memo, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../../engine/index.ts';
@@ -119,7 +118,6 @@ function Filters(props: {
   );
 }
 
-/** Shows the playhead's time, a link back after a seek, and the count of events held back while frozen. */
 function OnScreen({
   tongue: context,
   newer,

@@ -1,4 +1,3 @@
-/** The body of a glossary entry, used in the glossary panel and in the term dialog. */
 import type { Term } from '../../../i18n/glossary/terms.ts';
 import type { GlossaryMessages } from '../../../i18n/glossary/en.ts';
 import { useShell } from '../../base/context.ts';

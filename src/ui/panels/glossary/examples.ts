@@ -1,4 +1,3 @@
-/** The kinds of example for a glossary term, and how each is opened. */
 import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../store/lesson/player.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
@@ -12,7 +11,10 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens an example. `watch` is shown over the map for a small run; lessons and systems have their own captions. */
+/**
+ * Opens a glossary term's example. For a plain run, the hint `watch` is shown over the map; lessons and case
+ * studies have their own captions.
+ */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
@@ -20,7 +22,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openStage(example.system);
-    // Start the demo only once the worker has loaded the system's run.
+    // Start the scripted demo only once the worker has loaded the case study's run.
     const stop = app.store.subscribe(({ run, scenario, replaying }) => {
       const isWanted = run.scenario === example.system;
       if (isWanted && (scenario.name !== example.system || replaying !== null)) return;

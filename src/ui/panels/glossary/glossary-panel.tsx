@@ -11,7 +11,7 @@ import { Panel } from '../../base/panel/panel.tsx';
 import { ENTRIES } from './entries.ts';
 import { GlossaryEntry, Name } from './entry.tsx';
 
-/** Normalises text for search: ignores case, hyphens and the nukta, which many keyboards lack. */
+/** Normalises text for search: ignores case, hyphens and the Devanagari nukta dot, which many keyboards lack. */
 const plain = (text: string): string =>
   text
     .normalize('NFD')
@@ -20,7 +20,7 @@ const plain = (text: string): string =>
     .trim()
     .toLowerCase();
 
-/** The entries whose name matches the filter or, if none, those whose gloss or definition does. */
+/** The entries whose name matches the filter or, if none does, those whose short or full definition matches. */
 function matching(messages: GlossaryMessages, filter: string): readonly Term[] {
   const has = (text = ''): boolean => plain(text).includes(plain(filter));
   const spelled = new Set(findTerms(filter).map(({ term }) => term));

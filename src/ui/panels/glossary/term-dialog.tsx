@@ -1,4 +1,4 @@
-/** The dialog for a clicked term. It opens over the page and any panel, and holds simulated time. */
+/** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
 import { useEffect, useRef } from 'react';
 import { loadGlossary } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../i18n/load.ts';

@@ -1,4 +1,7 @@
-/** A system's strategies by its variants. Each cell is measured from a run of its own, which it opens. */
+/**
+ * A grid of a case study's strategies against its scenario variants. Each cell is measured from its own run, which
+ * a click opens.
+ */
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
@@ -7,7 +10,7 @@ import { moment } from '../../../i18n/format.ts';
 import { loadGrid } from '../../../i18n/catalogues.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { textOf } from '../../base/controls.ts';
+import { systemMessage } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { formatReading } from '../../base/system.ts';
@@ -82,7 +85,7 @@ function SystemGrid(props: {
   };
   const rowName = (id: string): string =>
     [`choice.${id}`, ...(record.sliders ?? []).map((slider) => `slider.${slider.id}.${id}`)]
-      .flatMap((key) => textOf(shell, key) ?? [])
+      .flatMap((key) => systemMessage(shell, key) ?? [])
       .at(0) ?? id;
   return (
     <>
@@ -99,8 +102,8 @@ function SystemGrid(props: {
         says={says}
         caption={says.lead({ seed, at: moment(at) })}
         rows={rows.map(rowName)}
-        columns={columns.map((id) => textOf(shell, `variant.${id}`) ?? id)}
-        labels={names.map((name) => textOf(shell, `reading.${name}`) ?? name)}
+        columns={columns.map((id) => systemMessage(shell, `variant.${id}`) ?? id)}
+        labels={names.map((name) => systemMessage(shell, `reading.${name}`) ?? name)}
         cell={cell}
         onOpen={open}
       />

@@ -1,4 +1,3 @@
-/** A table of results with a button in each cell. It does not know where its numbers come from. */
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import './grid.css';
 
@@ -7,7 +6,7 @@ interface Figure {
   readonly failed: boolean;
 }
 
-/** One figure for each label. Undefined: not measured yet. Null: the run could not be made. */
+/** A cell's values, one per metric label. Undefined if not measured yet; null if the run failed. */
 export type Cell = readonly Figure[] | null | undefined;
 
 interface Props {
@@ -67,7 +66,7 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
   );
 }
 
-/** An empty cell has as many lines as a full one, so that the table does not move. */
+/** An empty cell has as many lines as a full one, to avoid a layout shift. */
 function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }) {
   const { says, cell, labels } = props;
   return (
@@ -104,7 +103,7 @@ export function GridProgress(props: {
   const { says, done, of, running, onStop, onStart } = props;
   return (
     <div className="grid-progress">
-      {/* It stays when all is measured: the focus may be on it. */}
+      {/* The button stays after measuring has finished, because it may have the focus. */}
       <button
         type="button"
         className="button quiet"

@@ -1,4 +1,3 @@
-/** The replica inspector: one replica's memory and disk state, compared with the other replicas. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { InspectedReplica } from '../../../store/state/state.ts';
@@ -50,7 +49,6 @@ export function InspectorPanel({ inside }: InternalsPanelProps) {
   );
 }
 
-/** A row of buttons that selects the replica to inspect. */
 function ReplicaPicker({
   tongue: context,
   replicas,

@@ -1,5 +1,5 @@
 /** Lists the keyboard shortcuts, with a switch to disable single keys for speech input or browser conflicts. */
-import type { Panel as PanelId } from '../../../store/state/state.ts';
+import type { PanelId } from '../../../store/state/state.ts';
 import { cutName } from '../../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
@@ -14,7 +14,7 @@ export function KeysPanel() {
   const on = useApp((state) => state.singleKeys);
   const { list, names, clicks } = messages.keys;
   const { language } = useShell();
-  // The first nine named cuts have a digit shortcut.
+  // The first nine named cuts can be triggered with the keys 1 to 9.
   const cuts = useApp(({ scenario }) => scenario.cuts)
     .slice(0, 9)
     .map(({ id }) => cutName(words, id))
@@ -28,7 +28,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Panel shortcuts go after the time-stepping keys, except this panel's own, which goes at the end.
+    // List the shortcuts that open panels after the time-stepping keys, and the shortcut for this panel last.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

@@ -10,7 +10,10 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/** Scale factor that maps one millisecond to one unit of the shared axis, which counts seconds. */
+/**
+ * Multiplier for times in milliseconds. The axis code takes microseconds and labels them as seconds, so this makes
+ * 1 ms appear as "1".
+ */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {

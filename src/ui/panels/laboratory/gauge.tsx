@@ -1,9 +1,8 @@
-/** Plots the measured value against the published value and its tolerance band. */
 import type { Measured, Published } from '../../../engine/index.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;
-/** The gauge spans five times the tolerance band. */
+/** The gauge is five times as wide as the tolerance band around the published value. */
 const REACH = 5;
 
 export function Gauge({

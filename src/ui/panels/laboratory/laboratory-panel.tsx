@@ -1,6 +1,6 @@
 /**
- * The laboratory: runs published experiments live and compares the results. Only the open experiment runs, and one
- * is open at a time.
+ * The laboratory panel: reruns experiments from published papers and compares the results with theirs. One
+ * experiment is expanded at a time, and only that one runs.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -88,7 +88,6 @@ function Repeated(props: {
   const progress = useStore(laboratory.store, ({ done }) => done[id]);
   useEffect(() => {
     const known = laboratory.store.getState().done[id];
-    // Reuse the results of an experiment that has already finished.
     if (!known || known.runs < known.of) laboratory.measure(id);
     return laboratory.stop;
   }, [laboratory, id]);

@@ -31,7 +31,6 @@ export function OwnSystemPart(props: {
   const { copies: replicas } = system;
   const change = (part: Partial<CustomQuorumSystem>) => {
     const next = { ...system, ...part };
-    // Clamp R and W to N.
     const { read, write } = next;
     const within = (asked: number): number => Math.min(asked, next.copies);
     const chosen = { ...next, read: within(read), write: within(write) };

@@ -1,4 +1,3 @@
-/** A table of an experiment's results, next to the paper's values where they exist. */
 import type { Measured, Published, ExperimentRow } from '../../../engine/index.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { RowTable } from '../../base/facts.tsx';

@@ -1,4 +1,3 @@
-/** An experiment's progress, with a button to stop or restart it. */
 import { useStore } from 'zustand';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';

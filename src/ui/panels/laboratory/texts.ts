@@ -1,11 +1,9 @@
-/** Formats the laboratory's numbers and row labels. */
 import type { ExperimentRow } from '../../../engine/index.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 
 type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;
 type Estimate = { readonly low: number; readonly high: number };
 
-/** Joins a value and its unit with a no-break space. */
 const withUnit = (value: string, unit: string): string => `${value}\u00a0${unit}`;
 /** Formats 0.999 as "99.9", without floating-point noise. */
 const hundredths = (share: number): string => String(Number((share * 100).toPrecision(12)));

@@ -1,4 +1,3 @@
-/** The lazy chunk with the panels that every learner uses. */
 export { CardPanel, IntroPanel } from './card.tsx';
 export { CellsPanel } from './cells-panel.tsx';
 export { InterviewPanel } from './interview-panel.tsx';

@@ -1,4 +1,3 @@
-/** The C, A and P summary card. A talk's intro and the handout reuse its parts. */
 import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -18,7 +17,7 @@ export function CardPanel() {
   );
 }
 
-/** The first slide of a talk. It omits the trade-off, which the class is asked to predict. */
+/** The first slide of a classroom talk. It omits the CAP trade-off, which the class is asked to predict. */
 export function IntroPanel() {
   const context = useLessonTextContext();
   return (
@@ -49,7 +48,7 @@ export function CapLetters({ tongue: context }: LessonTextProps) {
   );
 }
 
-export function Terms({ terms }: { readonly terms: readonly (readonly string[])[] }) {
+export function TermList({ terms }: { readonly terms: readonly (readonly string[])[] }) {
   return linkTerms(
     <dl className="learn-terms">
       {terms.map(([term, definition]) => (
@@ -69,7 +68,7 @@ function Card({ tongue: context }: LessonTextProps) {
     <div className="learn-card">
       <CapLetters tongue={context} />
       <p className="learn-choice">{text.choice}</p>
-      <Terms terms={text.terms} />
+      <TermList terms={text.terms} />
       <h3>{text.mine}</h3>
       <ol>
         {text.ask.map((question) => (

@@ -1,4 +1,3 @@
-/** Tries every combination of an exercise's settings and shows the results. Each opens its run. */
 import { useEffect } from 'react';
 import type { SettingsOutcome } from '../../../engine/index.ts';
 import { isMet } from '../../../engine/index.ts';

@@ -1,4 +1,3 @@
-/** The classroom panel: a talk driven by a presentation remote, the teacher's notes and the handout. */
 import { useState } from 'react';
 import type { Lesson } from '../../../engine/index.ts';
 import { TALKS, stopsOf } from '../../../store/lesson/talks.ts';
@@ -21,7 +20,7 @@ export function ClassroomPanel() {
   const isPresenting = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
-  // The talk's length in minutes; 0 selects the open lesson.
+  // The chosen talk, identified by its length in minutes; 0 means use the currently open lesson instead.
   const [talk, setTalk] = useState<number>(lesson ? running : 20);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   if (!context) return null;

@@ -1,8 +1,7 @@
-/** The back of the handout: the theorem, its terms, real databases, and further reading. */
-import { CapLetters, Terms } from './card.tsx';
+import { CapLetters, TermList } from './card.tsx';
 import type { LessonTextProps } from './kit.ts';
 
-/** Abadi's classification (2012). */
+/** Abadi's PACELC classification of databases (2012). */
 const DATABASES = [
   ['PA', 'EL', 'Dynamo, Cassandra, Riak'],
   ['PC', 'EC', 'VoltDB/H-Store, Megastore, BigTable/HBase'],
@@ -28,9 +27,9 @@ export function HandoutBack({ tongue: context }: LessonTextProps) {
       <h1>{text.back}</h1>
       <CapLetters tongue={context} />
       <div className="handout-theorem">
-        <Terms terms={[text.theorem, text.sketch]} />
+        <TermList terms={[text.theorem, text.sketch]} />
       </div>
-      <Terms terms={[...card.terms, ...text.terms]} />
+      <TermList terms={[...card.terms, ...text.terms]} />
       <h2>{databases.title}</h2>
       <table>
         <thead>

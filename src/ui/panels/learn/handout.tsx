@@ -1,4 +1,3 @@
-/** The printed A4 handout: questions and exercises on the front, theory on the back, plus notes for the teacher. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, StepResult } from '../../../engine/index.ts';
@@ -29,7 +28,10 @@ const HASH_SHOWN = 8;
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
 
-/** The handout's exercises: the talk's own, topped up from its lessons as homework. */
+/**
+ * The handout's exercises: those in the talk, then, as homework, others from the lessons that the talk draws on,
+ * up to `TASKS`.
+ */
 function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))
@@ -209,7 +211,6 @@ function Answers({
   );
 }
 
-/** The teacher's notes for a talk. */
 export function Sheet({ tongue: context, talk }: LessonTextProps & { readonly talk: number }) {
   const { columns, rows } = context.says.hall;
   return (

@@ -1,4 +1,3 @@
-/** Interview questions: the learner answers against a timer, then sees the model answer and a demo run. */
 import { useEffect, useState } from 'react';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
@@ -12,7 +11,10 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** The demo for each question: a lesson and the caption key of a step, or a built-in system. */
+/**
+ * What demonstrates each interview question: a lesson and the caption key of one of its steps, or a built-in case
+ * study.
+ */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lessonOrSystem: string, say?: string]>
 > = {

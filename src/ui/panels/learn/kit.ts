@@ -1,4 +1,3 @@
-/** Hooks shared by the lesson UI: messages, the lesson player and progress. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { playerOf } from '../../../store/lesson/player.ts';

@@ -1,10 +1,9 @@
-/** The Learn page: the starting point, summary card, interview questions, all lessons and teacher tools. */
 import { useState } from 'react';
 import type { Lesson, Problem } from '../../../engine/index.ts';
 import { textOfFile } from '../../../store/persistence/documents.ts';
 import { readLessonText } from '../../../store/lesson/links.ts';
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
-import type { Panel as PanelId } from '../../../store/state/state.ts';
+import type { PanelId } from '../../../store/state/state.ts';
 import { loadProblems } from '../../../i18n/catalogues.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useShell } from '../../base/context.ts';

@@ -1,4 +1,3 @@
-/** Shows a lesson's link with all the standard sharing options. */
 import { loadShare } from '../../../i18n/catalogues.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { ShareLink } from '../share/share-link.tsx';

@@ -1,4 +1,3 @@
-/** The lesson maker's form fields, including those for its exercise. */
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
@@ -67,7 +66,7 @@ export function MakerTask(props: LessonMakerProps) {
   const { maker: messages } = context.says;
   const { task } = draft;
   const names = subjectsOf(material, 0);
-  // By default, the goal is the value that the author's own run reached.
+  // An exercise's default goal: the metric must equal the value that it reached in the lesson author's own run.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">

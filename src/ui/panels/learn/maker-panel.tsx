@@ -1,7 +1,3 @@
-/**
- * The lesson maker: turns the current run into a lesson with captions, predictions and an exercise, and gives its
- * link.
- */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';

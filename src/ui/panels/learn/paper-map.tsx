@@ -1,4 +1,4 @@
-/** A printable map of a scene's replicas and links. Links that are cut at the scene's end are dashed. */
+/** A printable map of the replicas and links in a lesson's scene. Links that are cut at the scene's end are dashed. */
 import type { Scene } from '../../../engine/index.ts';
 import { scenarioOf } from '../../../store/lesson/form.ts';
 import { personName, placeName } from '../../../i18n/names.ts';

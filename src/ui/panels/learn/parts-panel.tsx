@@ -1,4 +1,3 @@
-/** Lists the open lesson's steps for direct access, with a link to the lesson or to the learner's solution. */
 import { Fragment } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { useActions, useApp } from '../../base/context.ts';

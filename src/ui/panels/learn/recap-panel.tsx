@@ -1,9 +1,8 @@
-/** The recap at the end of the beginner's path: the lessons' main points and where to go next. */
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { titleOf } from '../../text/lesson-text.ts';
-import { Terms } from './card.tsx';
+import { TermList } from './card.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;
@@ -18,7 +17,7 @@ export function RecapPanel() {
     <Panel title={text.title}>
       <div className="learn-card">
         <p>{text.lead}</p>
-        <Terms terms={text.points} />
+        <TermList terms={text.points} />
       </div>
       <div className="panel-buttons learn-buttons learn-onward">
         <button type="button" className="button" onClick={() => actions.openPanel('interview')}>

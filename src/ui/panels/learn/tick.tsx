@@ -1,4 +1,3 @@
-/** An icon for whether a condition is met, with an optional screen-reader label. */
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import './tick.css';
 

@@ -1,4 +1,3 @@
-/** Panel for a replica's service time, and the queues and overload that it causes under load. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Run } from '../../../engine/index.ts';
@@ -12,7 +11,10 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
-/** Service times per message in microseconds: none, what 200 clients can sustain, and well above that. */
+/**
+ * Options for a host's processing time per message, in µs: none, a time that keeps up with 200 clients, and one
+ * that overloads the hosts.
+ */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function CrowdPanel() {

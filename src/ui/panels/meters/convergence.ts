@@ -1,11 +1,10 @@
-/** Determines whether and when the replicas converged after the last repair. */
 import type { Micros, Run, Scenario } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 
 export type ConvergenceAfterRepair =
-  /** `apart`: a cut, block or hold is still active. `no-repair`: nothing has been repaired. */
+  /** `apart`: a link is still cut, blocked or holding messages. `no-repair`: no fault has been repaired yet. */
   | { readonly kind: 'apart' | 'no-repair' }
   /** The replicas still differ, `after` microseconds since the repair. */
   | { readonly kind: 'not-yet'; readonly after: Micros }

@@ -1,4 +1,3 @@
-/** Availability per site and by the three formal definitions, and the freshness of recent reads. */
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import { markedIds } from '../../../store/run/marked.ts';
@@ -12,7 +11,7 @@ import type { MetricsSectionProps } from './numbers.tsx';
 
 /** The availability definitions, from strongest to weakest. */
 const FORMAL = ['total', 'sticky', 'majority'] as const;
-/** The engine's freshness window, in microseconds. */
+/** How far back the engine looks when it measures the freshness of reads, in microseconds. */
 const FRESHNESS_WINDOW = 10_000_000;
 
 export function Availabilities({ all: { words, scenario }, meters, slice }: MetricsSectionProps) {

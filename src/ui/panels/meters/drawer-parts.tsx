@@ -1,4 +1,3 @@
-/** A heading with the technical term first and a plain-language gloss in parentheses. */
 import type { ReactNode } from 'react';
 
 export function Heading({

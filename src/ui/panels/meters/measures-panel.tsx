@@ -1,4 +1,3 @@
-/** The metrics panel: availability per site and definition, staleness, divergence and messages. */
 import { useMemo, useState } from 'react';
 import { loadMeters } from '../../../i18n/catalogues.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';

@@ -1,4 +1,3 @@
-/** The metrics computed from finished operations: latency, stale reads, lost writes and messages. */
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -121,7 +120,6 @@ export function Stale({ all, meters, slice }: MetricsSectionProps) {
   );
 }
 
-/** Lists the lost writes, each with its client and cause. */
 export function Lost({ all, meters, slice }: MetricsSectionProps) {
   const lost = slice.lostWrites.flatMap((write) => {
     const writer = all.operations.get(write.version);
@@ -168,7 +166,8 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // With several services the count covers all of them, and no combined operation list exists to open.
+  // With several services the count is not a link: it covers all of them, and there is no combined list of
+  // operations to open.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

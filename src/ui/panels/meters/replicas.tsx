@@ -1,4 +1,3 @@
-/** Replica state in the metrics panel: divergence, stored hints and convergence time. */
 import type { Run, Scenario } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -12,12 +11,15 @@ import { convergenceAfterRepair } from './convergence.ts';
 import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
-/** The host of each slot. The engine numbers replicas service by service. */
+/**
+ * The host of each replica, indexed by slot: the engine's replica number, which runs on from one service to the
+ * next.
+ */
 function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/** The number of replicas in the focused service, or in all services if they are shown as one. */
+/** The number of replicas in the service being viewed, or in all services if they are shown as one. */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

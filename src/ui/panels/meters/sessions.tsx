@@ -1,6 +1,6 @@
 /**
- * The four session guarantees for each client. They are not shown on the phone itself, since a client cannot know
- * them. An untested guarantee is reported as untested, not as held.
+ * The four session guarantees for each client. They are not shown on the client's own card, since a client cannot
+ * know whether they held. An untested guarantee is reported as untested, not as held.
  */
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/index.ts';
@@ -35,7 +35,7 @@ export function sessionStatusOf({ violations, checked, undecided }: Status): Sta
   return undecided > 0 ? 'unknown' : 'held';
 }
 
-/** Scrolls to and focuses this section if the user came from a phone's violated-guarantee warning. */
+/** Scrolls to and focuses this section if the user came from the violated-guarantee warning on a client's card. */
 function useFocusIfRequested() {
   const { screen } = useShell();
   const place = useRef<HTMLElement>(null);
@@ -131,7 +131,6 @@ function standingText(meters: MeterMessages, status: Status): string {
   return checked === 0 ? meters.vacuous : meters.held({ held: checked - undecided, of: checked });
 }
 
-/** The first operation that violated the guarantee, and the operations that it conflicts with. */
 function Evidence({
   all,
   meters,

@@ -1,4 +1,3 @@
-/** For limited stock, shows whether more was sold than existed. */
 import { loadProof } from '../../../i18n/catalogues.ts';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,4 +1,3 @@
-/** The model card: what is simulated, which specification it follows, the delays used and what is omitted. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type {
@@ -99,7 +98,6 @@ function Points({ points }: { readonly points: readonly string[] }) {
   );
 }
 
-/** The median client-side latency of the operations, or null if there are none. */
 function medianLatency(operations: readonly OperationRecord[]): number | null {
   const times = operations
     .map(({ invokedAt, finishedAt }) => finishedAt - invokedAt)

@@ -1,6 +1,6 @@
 /**
- * Compares the simulator's defaults with the upstream systems', grouped by which system they favour, with a button
- * to use the upstream values.
+ * Compares the simulator's defaults with those of etcd and Cassandra, grouped by which protocol each difference
+ * favours, with a button to use the real systems' values.
  */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts';
@@ -17,7 +17,7 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const words = inside.asShipped;
   const actions = useActions();
   const run = useApp((state) => state.run);
-  // The opening's run is fixed, so the button is hidden during the opening.
+  // The guided intro's run cannot be changed, so the button is hidden during the intro.
   const opening = useApp((state) => state.openingStep !== null);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
@@ -50,7 +50,10 @@ interface Row {
   readonly shipped: string | undefined;
 }
 
-/** The settings that differ. A setting that the scenario specifies is the same in both and is omitted. */
+/**
+ * The settings whose defaults differ between the simulator and the real systems. Those that the scenario sets
+ * explicitly are omitted, as no default applies.
+ */
 function rowsOf(
   inside: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,

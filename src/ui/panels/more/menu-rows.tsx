@@ -1,16 +1,15 @@
-/** The rows of one menu section, in the order of the store's panel list. */
 import type { ReactNode } from 'react';
 import { PANELS, descriptorOf } from '../../../store/state/panels.ts';
 import type { PanelDescriptor } from '../../../store/state/panels.ts';
-import type { Panel } from '../../../store/state/state.ts';
+import type { PanelId } from '../../../store/state/state.ts';
 import { PanelRow } from '../panel-row.tsx';
 
-const PANEL_IDS = Object.keys(PANELS) as Panel[];
+const PANEL_IDS = Object.keys(PANELS) as PanelId[];
 
 export function MenuRows(props: {
   readonly place: NonNullable<PanelDescriptor['place']>;
   /** Panels to omit because they are already listed elsewhere. */
-  readonly without?: readonly Panel[];
+  readonly without?: readonly PanelId[];
 }) {
   return PANEL_IDS.map((panel) => {
     if (descriptorOf(panel).place !== props.place || props.without?.includes(panel)) return null;
@@ -18,7 +17,6 @@ export function MenuRows(props: {
   });
 }
 
-/** A menu row that performs an action on the page instead of opening a panel. */
 export function ActionRow(props: {
   readonly name: ReactNode;
   readonly means?: string;

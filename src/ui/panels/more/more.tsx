@@ -1,10 +1,6 @@
-/**
- * The More menu: all panels except the navigation destinations, grouped under headings, with recently used ones
- * first.
- */
 import type { ReactNode } from 'react';
 import { PANELS } from '../../../store/state/panels.ts';
-import type { Panel as PanelId } from '../../../store/state/state.ts';
+import type { PanelId } from '../../../store/state/state.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { PanelRow } from '../panel-row.tsx';
@@ -37,7 +33,7 @@ export function MorePanel() {
   };
   return (
     <Panel title={words.bar.more}>
-      {/* Without a header, the navigation destinations are listed here. */}
+      {/* When the page has no header, its navigation links are listed here. */}
       {headless && (
         <div className="menu-rows">
           <MenuRows place="destination" />

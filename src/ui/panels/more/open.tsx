@@ -1,4 +1,3 @@
-/** Opens a link or a file, replacing the current run. */
 import { useState } from 'react';
 import { useActions, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';

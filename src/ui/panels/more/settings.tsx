@@ -1,4 +1,3 @@
-/** The language, theme, sound and full-screen settings. */
 import { useShallow } from 'zustand/shallow';
 import type { Theme } from '../../../store/state/state.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';

@@ -1,4 +1,3 @@
-/** Lists the operations behind the number that was clicked. */
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord } from '../../../engine/index.ts';
@@ -40,7 +39,6 @@ export function OperationsPanel() {
   );
 }
 
-/** An operation's role in a proof, with the text shown next to its request. */
 export interface OperationProofRole {
   readonly kind: 'origin' | 'clash';
   readonly text: string;
@@ -49,7 +47,6 @@ export interface OperationProofRole {
 /** Rows shown at first (the latest), and added by each click on "earlier". */
 const ROWS = 50;
 
-/** A table of operations: client, request, reply and time. */
 export function OperationTable({
   operations,
   roles,

@@ -1,4 +1,3 @@
-/** Where the money is: what Pending means, every call of the followed payment, and all payments counted. */
 import type { Scenario } from '../../../engine/index.ts';
 import type { FlowsSeen, Trail } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
@@ -14,7 +13,7 @@ import { callName, checksText, effectOf, ticketOf, trailName } from '../../text/
 import type { FlowWords } from '../../text/flow-text.ts';
 import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** How a flow deals with a timeout, by the calls in its table. */
+/** Infers how a multi-step payment handles timeouts, from the calls that it is defined to make. */
 function approachOf({ table: { calls } }: Trail, scenario: Scenario) {
   const all = Object.values(calls);
   if (JSON.stringify(enabledBugs(scenario)).includes('gives-back-on-silence')) return 'hasty';

@@ -16,10 +16,12 @@ const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
 /** Text inputs, in which keys are left alone. */
 const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
-/** Controls that use the arrow keys. They keep them only if focused by keyboard, not by a pointer. */
+/**
+ * Controls that use the arrow keys. The keys are left to such a control only if it was focused by keyboard, not by
+ * a pointer.
+ */
 const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
 
-/** Blanks or restores the screen. Simulated time is held while it is blank. */
 function setBlanked(app: App, blank: boolean): void {
   page.toggleAttribute('data-blanked', blank);
   app.actions.holdFor(blank);
@@ -30,7 +32,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // No Undo in the opening, which simply restarts, or in a locked run, which keeps its interventions.
+  // No Undo in the guided intro, which simply restarts, or in a locked run, which keeps its interventions.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

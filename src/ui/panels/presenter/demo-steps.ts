@@ -1,6 +1,6 @@
 /**
- * The presenter's demo script: pay, compare modes, cut, pay on both sides, compare again, repair, then the
- * opening. After that come the gallery's systems with their demos, and then the opening again.
+ * The presenter's demo script: pay, compare modes, cut, pay on both sides, compare again, repair, then the guided
+ * intro. After that come the case studies with their demos, and then the intro again.
  */
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
@@ -17,7 +17,7 @@ import { shownPhones } from '../../base/screen.ts';
 import type { ShellContext } from '../../base/context.ts';
 import type { Screen } from '../../base/screen.ts';
 import { show as showTry } from '../systems/show.ts';
-import { titleOf } from '../systems/use-said.ts';
+import { tryTitle } from '../systems/use-said.ts';
 
 export type DemoStep =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
@@ -25,7 +25,7 @@ export type DemoStep =
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'cut'; readonly cut: State['scenario']['cuts'][number] }
   | { readonly kind: 'repair' }
-  /** One of the current system's demos, by id. */
+  /** One of the current case study's scripted demos, by id. */
   | { readonly kind: 'try'; readonly id: string }
   | { readonly kind: 'system'; readonly name: string }
   | { readonly kind: 'story' };
@@ -36,13 +36,11 @@ const FIRST_AMOUNT = 100;
 const systemOf = ({ scenario }: State) =>
   BUILT_IN_SYSTEMS.findIndex((system) => system.scenario.name === scenario.name);
 
-/** The next system in the gallery, or the opening after the last system. */
 function afterThis(state: State): DemoStep {
   const next = BUILT_IN_SYSTEMS[state.openingStep === null ? systemOf(state) + 1 : 0];
   return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
 }
 
-/** The demo steps that remain in the current state, in order. */
 export function remainingDemoSteps(
   { app, system }: Pick<ShellContext, 'app' | 'system'>,
   screen: Screen,
@@ -90,7 +88,6 @@ export function remainingDemoSteps(
   return [...first, ...broken, ...cuts, opening];
 }
 
-/** The announcement shown before a demo step is performed. */
 export function demoStepText(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
   { next }: PresenterMessages,
@@ -107,7 +104,7 @@ export function demoStepText(
     case 'cut':
       return next.cut({ cut: cutName(words, step.cut.id) });
     case 'try':
-      return next.try({ title: titleOf(system?.text, step.id) });
+      return next.try({ title: tryTitle(system?.text, step.id) });
     case 'system': {
       const { name = step.name, about = '' } = texts[step.name]!;
       return next.system({ name, about });

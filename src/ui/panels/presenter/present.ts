@@ -57,7 +57,7 @@ export function startPresenterView(
   page.setAttribute('data-room', '');
   screen.setState({ room: true });
   app.store.setState({ led: true });
-  // From the end card, restart the opening; anywhere else, continue from the current state.
+  // If the guided intro has reached its closing screen, restart it; otherwise continue from the current state.
   if (app.store.getState().openingStep === 'end') app.actions.startOpening();
   const unwatch = screen.subscribe(({ room }) => {
     if (room) return;

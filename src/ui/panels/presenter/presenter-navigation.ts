@@ -1,5 +1,5 @@
 /**
- * Single-key navigation in presenter view: steps through the opening, then through the run's events. When no
+ * Single-key navigation in presenter view: steps through the guided intro, then through the run's events. When no
  * events remain, one press announces the next demo step and the following press performs it.
  */
 import { createStore } from 'zustand/vanilla';
@@ -17,13 +17,13 @@ import { hurry } from '../systems/show.ts';
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
 interface PresenterState {
-  /** The system on screen. The key handler outlives the context in which it was made. */
+  /** The current case study, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
   /** True if the next demo step has been announced and is waiting for a press. */
   readonly offered: boolean;
   /**
-   * Demo steps already performed, keyed with the intervention count, so that a step with no effect is not offered
-   * again.
+   * The demo steps already performed, so that one that had no effect is not offered again. Each name includes the
+   * run's intervention count at the time.
    */
   readonly shown: readonly string[];
   /** Median write latency under the previous mode, without a partition. Null if no comparison was started. */
@@ -56,7 +56,8 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The caption compares only CP with AP, so skip the tunable mode.
   if (isTuned(currentMode(state))) return null;
-  // An identical latency means that the previous run is still on screen.
+  // An identical latency means that the run under the previous mode is still on screen, so there is nothing to
+  // compare yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -74,7 +75,7 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // A new system has its own demo steps, so reset the list.
+    // A new case study has its own demo steps, so reset the list of steps performed.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
@@ -92,7 +93,8 @@ export function goOn(shell: PresenterShell): void {
     presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
   if (state.openingStep !== null) {
     if (state.asked !== 'doors') actions.proceed();
-    // At the end of the opening, an extra press only announces the next step and keeps the last screen visible.
+    // At the end of the guided intro, the first press only announces the next demo step, leaving the last screen
+    // visible; the second performs it.
     else if (isAnnounced) showNext(shell);
     else presenterStore.setState({ offered: true });
     return;

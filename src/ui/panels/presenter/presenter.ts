@@ -3,7 +3,6 @@ import type { ShellContext } from '../../base/context.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
-/** Enters presenter view, then calls `entered`. */
 export function enterPresenterView(shell: PresenterShell, entered?: () => void): void {
   const { actions, store } = shell.app;
   const { sound } = store.getState();
@@ -16,7 +15,6 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   }, actions.cannotOpen);
 }
 
-/** True if PageDown would scroll this element. */
 const scrolls = (element: Element): boolean =>
   element.scrollHeight > element.clientHeight &&
   (element === document.documentElement || /auto|scroll/.test(getComputedStyle(element).overflowY));
@@ -34,8 +32,8 @@ function isScrollable(target: EventTarget | null): boolean {
 }
 
 /**
- * Enters presenter view on PageDown, so that a remote alone can start it. Not if the key has another use: on the
- * timeline, in scrollable content or when embedded. Returns the unsubscribe function.
+ * Enters presenter view on PageDown, so that a remote alone can start it. The key is ignored on the timeline, in
+ * scrollable content and when embedded, where it has other uses. Returns the unsubscribe function.
  */
 export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,4 +1,3 @@
-/** The dashboard's three charts as a table, with one row per second. */
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Scenario, SecondSummary } from '../../../engine/index.ts';
@@ -24,7 +23,6 @@ import './series.css';
 
 const ROWS = 30;
 
-/** The availability, consistency and latency cells for one second. */
 function cellsOf(
   words: Messages,
   scenario: Scenario,

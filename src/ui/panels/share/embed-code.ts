@@ -1,5 +1,3 @@
-/** Generates the HTML for embedding a run in another page. */
-
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -9,10 +7,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
 
-/**
- * A full-width iframe. From 900 px the app shows map and text side by side; below that it stacks them, which needs
- * the height.
- */
+/** A full-width iframe. It is tall because below 900 px of width the app stacks the map and the text. */
 export function embedCode(url: string, title: string): string {
   return (
     `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +

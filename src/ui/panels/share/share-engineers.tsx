@@ -1,4 +1,3 @@
-/** A collapsed section for engineers: the trace hash and the command that reproduces the run. */
 import { exactSeconds } from '../../../i18n/format.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useApp } from '../../base/context.ts';

@@ -1,4 +1,3 @@
-/** The share link's options: its title, start time and what the recipient may do. */
 import { otherBranches } from '../../../store/run/branch-tree.ts';
 import type { ShareLinkOptions } from '../../../store/state/state.ts';
 import { EARLIER, TITLE_MAX } from '../../../store/persistence/sharing.ts';
@@ -45,7 +44,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // A link that starts before the current time should autoplay.
+        // A link that opens the run at an earlier time than the one on screen should autoplay.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

@@ -1,4 +1,3 @@
-/** The share link, with ways to copy it, send it, show it as a QR code or embed it. */
 import { createElement, useState } from 'react';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useMessages } from '../../base/context.ts';

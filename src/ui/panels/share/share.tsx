@@ -1,4 +1,3 @@
-/** The share panel: a link to the current moment, its options, and the export options. */
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { loadShare } from '../../../i18n/catalogues.ts';
@@ -17,7 +16,7 @@ import './share.css';
 export function SharePanel() {
   const text = usePanelChunk(loadShare);
   const { holdFor } = useActions();
-  // Hold simulated time, so that the shared moment stays the one on screen.
+  // Pause simulated time, so that the link points to the moment on screen.
   useEffect(() => {
     holdFor(true);
     return () => holdFor(false);
@@ -27,7 +26,8 @@ export function SharePanel() {
 
 function Share({ says: text }: { readonly says: ShareMessages }) {
   const actions = useActions();
-  // `slice` is selected to re-render when the trace hash arrives, shortly after the playhead stops.
+  // `slice` (the run summary) is selected so that this re-renders when the trace hash arrives, shortly after the
+  // playhead stops.
   const {
     title: known,
     lock,
@@ -46,7 +46,8 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     playing: false,
     lock,
     language: false,
-    // Include branches by default only when comparing; otherwise they just make the QR code denser.
+    // By default, put the timeline's other branches in the link only during a comparison; otherwise they just make
+    // the QR code denser.
     branches: comparing,
   });
   const { fragment, leftOut } = actions.link(chosen);

@@ -1,4 +1,3 @@
-/** A system's sliders, each with its steps explained, and a way to compare them side by side. */
 import { useId, useMemo } from 'react';
 import { slidersOf } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
@@ -6,7 +5,7 @@ import { loadControls } from '../../../i18n/catalogues.ts';
 import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { compareOptions } from '../../base/compare-modes.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { choose, labelOf, textOf, useOptionInForce } from '../../base/controls.ts';
+import { choose, labelOf, systemMessage, useOptionInForce } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import './sliders.css';
@@ -34,7 +33,7 @@ function Slider(props: { readonly says: ControlMessages['sliders']; readonly con
   const { app, page = app } = shell;
   const group = useId();
   const chosen = useOptionInForce(control);
-  const title = textOf(shell, `slider.${control.slider}`) ?? control.slider;
+  const title = systemMessage(shell, `slider.${control.slider}`) ?? control.slider;
   return (
     <fieldset className="slider-steps">
       <legend>{title}</legend>

@@ -1,4 +1,3 @@
-/** The diagram's time axis: ticks, collapsed idle periods and the playhead. */
 import { silencesOf } from '../../../render/space-time.ts';
 import { textWidth } from '../../../render/text-width.ts';
 import { exactMoment, fineMoment } from '../../../i18n/format.ts';
@@ -33,7 +32,6 @@ export function nowTag(
   return { x, from, wide, text };
 }
 
-/** Draws the axis ticks, omitting labels that would overlap the playhead's label. */
 export function Ticks({
   picture: { scale, rows, letter },
   now,

@@ -58,7 +58,6 @@ export function Forks({ picture, clashes }: ConflictProps) {
   });
 }
 
-/** The descriptions below the diagram that the connectors lead to. */
 export function ConflictCaptions({
   tongue: context,
   clashes,

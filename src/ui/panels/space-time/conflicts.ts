@@ -10,7 +10,7 @@ import { cutBetween } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';
 
 export interface DiagramConflict {
-  /** The missed operation, then the operation whose reply missed it. */
+  /** A conflicting pair: first an operation, then a later one whose reply failed to reflect it. */
   readonly pair: readonly [OperationRecord, OperationRecord];
   readonly untold: Undelivered | null;
 }
@@ -19,7 +19,7 @@ export interface DiagramConflict {
 interface Undelivered {
   /** Id of the message that did not arrive. Null if none was sent because the partition was known. */
   readonly flight: number | null;
-  /** `from` and `to` are replica slots. */
+  /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
   /** When the sender first had the write to send. */
@@ -56,13 +56,13 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // A lagging message did arrive. Without a message, only a cut identifies the sender and receiver.
+  // With cause `lag` the message did arrive, so there is nothing to draw. If no message was sent, the sender and
+  // receiver are known only when the cause is a cut.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };
 }
 
-/** The path of a lost message, or of one that was never sent. */
 export interface UndeliveredPath {
   readonly slant: Slant;
   readonly sent: boolean;

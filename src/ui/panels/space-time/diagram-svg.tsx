@@ -80,7 +80,10 @@ export function DiagramSvg(
   );
 }
 
-/** An x half a plot width left of the plot. Shapes that began earlier start there, so that scrolling shows no gap. */
+/**
+ * An x position half a plot width left of the plot. Shapes that began before the visible window start there, so
+ * that scrolling shows no gap.
+ */
 const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - left) / 2;
 
 /** Draws each partition as a hatched band between the rows that it separates. */
@@ -133,7 +136,6 @@ function PartitionBands({
   });
 }
 
-/** Draws faults other than partitions, one strip per kind, at the top of the diagram. */
 function Faults({
   picture,
   faults,
@@ -192,7 +194,6 @@ function Absences({ picture, tongue: context }: DiagramLayerProps) {
   });
 }
 
-/** Highlights the causal past and causal future of the selected mark on each row. */
 function CausalRanges({
   picture: { woven: diagram, scale, yOf },
 }: Pick<DiagramLayerProps, 'picture'>) {
@@ -243,7 +244,6 @@ const Messages = memo(function Messages({
       batch.head += head;
       found.set(key, batch);
     }
-    // Draw highlighted messages last, on top of the others.
     const order: readonly Lit[] = [null, 'future', 'past', 'own'];
     return [...found].toSorted(([, a], [, b]) => order.indexOf(a.lit) - order.indexOf(b.lit));
   }, [messages]);

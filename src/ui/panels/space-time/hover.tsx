@@ -1,10 +1,9 @@
-/** A tooltip for the mark under the mouse, so that a presenter can point without clicking. */
 import { useEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { selectionKey, markAt } from './marks.ts';
 import type { DiagramMark, DiagramLayout } from './marks.ts';
 
-/** Maximum distance from the mouse to a mark, in pixels. */
+/** Maximum distance in pixels from the mouse to a diagram item for its tooltip to show. */
 const REACH = 9;
 
 interface Under {

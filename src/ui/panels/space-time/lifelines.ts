@@ -8,7 +8,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { slotsOf } from '../../text/slots.ts';
 
 interface Lifeline {
-  /** A replica slot, or a client c as -(c + 1). */
+  /** A replica's index (slot), or -(c + 1) for client c. */
   readonly end: number;
   readonly kind: 'person' | 'copy';
 }
@@ -19,12 +19,10 @@ interface LifelineSpan {
   readonly to: Micros | null;
 }
 
-/** A partition between the lifeline at index `above` and the next one. */
 interface PartitionSpan extends LifelineSpan {
   readonly above: number;
 }
 
-/** An interval in which a replica was down or paused. */
 interface Absence extends LifelineSpan {
   readonly end: number;
   readonly kind: 'down' | 'paused';
@@ -80,7 +78,8 @@ export function lifelinesOf(
   const { service, settings } = focusOf(scenario);
   const { hosts } = settings;
   const slots = slotsOf(scenario, service);
-  // Sort by side in the first partition, then in the next, so that a later split moves no other replica.
+  // Sort replicas by their side in the first partition, then in the next, so that a later partition does not
+  // reorder the earlier sides.
   const replicas = hosts
     .map((host, own) => ({
       host,

@@ -1,4 +1,3 @@
-/** Layout, hit testing and labels for the selectable marks of the space-time diagram. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import type {
   DiagramSelection,
@@ -144,7 +143,7 @@ export function cutBetween(
 export interface DiagramMark {
   readonly chosen: DiagramSelection;
   readonly at: number;
-  /** Returns the mark’s description. Lazy, because a diagram has hundreds of marks. */
+  /** Returns the item's description. A function, so that the text is not built for all of the hundreds of items. */
   readonly say: () => string;
 }
 
@@ -169,7 +168,10 @@ export function operationResultText(context: DiagramTextContext, record: Operati
   return `${operationName(context, record)}: ${[head, tail].filter(Boolean).join(', ')}`;
 }
 
-/** Returns all marks in time order, for keyboard navigation and the table view. */
+/**
+ * Returns all the diagram's items (operations, messages and replica events) in time order, for keyboard navigation
+ * and the table view.
+ */
 export function diagramMarks(
   context: DiagramTextContext,
   diagram: Diagram,
@@ -198,8 +200,8 @@ export function diagramMarks(
 export const markText = ({ at, say }: DiagramMark): string => `${fineMoment(at)}: ${say()}`;
 
 /**
- * Returns the mark nearest to a point, or null if none is within `reach` pixels. Ties go to notes, then
- * operations, then messages.
+ * Returns the diagram item nearest to a point, or null if none is within `reach` pixels. Ties go to replica
+ * events, then operations, then messages.
  */
 export function markAt(
   picture: DiagramLayout,

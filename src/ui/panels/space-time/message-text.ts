@@ -1,4 +1,3 @@
-/** Describes messages: a short form for lists, and the full contents for the selected message. */
 import type {
   DynamoMessage,
   OperationRecord,
@@ -15,7 +14,6 @@ import { ticketText } from '../../text/phone-text.ts';
 import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
-/** Short description of a message, e.g. "A copy of Asha's payment of ₹400". */
 export function shortText(
   context: DiagramTextContext,
   operations: OperationsById,
@@ -27,7 +25,6 @@ export function shortText(
   return text.messages[messageClass]({ what: operationNameById(context, operations, serves) });
 }
 
-/** Names the sender and receiver, e.g. "BKC to Worli". */
 export const endsText = (context: DiagramTextContext, { from, to }: DiagramMessage): string =>
   context.says.between({ from: endName(context, from), to: endName(context, to) });
 
@@ -67,7 +64,6 @@ export function fateText(context: DiagramTextContext, message: DiagramMessage): 
   }
 }
 
-/** Describes the full payload of the selected message. */
 export function contentsText(context: DiagramTextContext, details: DiagramMessageDetails): string {
   const { payload, message } = details;
   const parts = new PayloadDescriber(context, message, byId(details.operations));
@@ -97,14 +93,14 @@ class PayloadDescriber {
     const { says: text, words, places } = this.tongue;
     const record = this.operations.get(id);
     if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.ends);
-    // Use this reply's outcome, not the record's: the client may have timed out already.
+    // Use the outcome in this reply message, not in the operation's record: the client may have timed out before
+    // the reply arrived.
     const answered: OperationRecord = { ...record, ...reply };
     const { head, tail } = ticketText(words, answered, places.hostAt(this.message.from) ?? '');
     const details = [head, tail].filter((part) => part !== '').join(', ');
     return text.says.reply({ ...this.ends, told: details });
   }
 
-  /** Describes a replica-to-replica message. */
   between(message: RaftMessage | DynamoMessage): string {
     const { ends } = this;
     const { says: text } = this.tongue.says;

@@ -1,4 +1,3 @@
-/** Menu row that opens the space-time diagram, focused on the given violation if any. */
 import type { FoundViolation } from '../../../engine/index.ts';
 import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
 import { useShell } from '../../base/context.ts';

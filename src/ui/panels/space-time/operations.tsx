@@ -1,4 +1,3 @@
-/** Draws client operations as labelled bars on the clients' rows. */
 import { textWidth } from '../../../render/text-width.ts';
 import { MarkShape } from '../../base/icons/icons.tsx';
 import { ticketText } from '../../text/phone-text.ts';

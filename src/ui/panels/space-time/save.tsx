@@ -1,4 +1,3 @@
-/** Buttons that export the trace as a file for other tools. */
 import { useState } from 'react';
 import { traceFile } from '../../../store/jobs/trace-file.ts';
 import type { TraceFormat, Diagram } from '../../../store/jobs/diagram-store.ts';

@@ -1,4 +1,3 @@
-/** Details of the selected mark: its contents, its causes and its effects. */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type {
@@ -22,7 +21,7 @@ interface Props {
   readonly weave: DiagramStore;
 }
 
-/** One-sentence summary of the selected mark, announced whenever the selection changes. */
+/** One-sentence summary of the selected diagram item, announced whenever the selection changes. */
 function leadText(context: DiagramTextContext, details: MarkDetails): string {
   switch (details.kind) {
     case 'message':
@@ -41,10 +40,11 @@ export function SelectedMarkDetails({
   const lead = useRef<HTMLParagraphElement>(null);
   const details = diagram?.details ?? null;
   const key = diagram?.sight.chosen ? selectionKey(diagram.sight.chosen) : null;
-  // The selection that the panel opened with must not scroll the diagram out of view.
+  // Remember the item that was selected when the panel opened: scrolling to its details would push the diagram out
+  // of view.
   const [initialSelection] = useState(() => props.weave.store.getState().chosen);
   const before = useRef(initialSelection && selectionKey(initialSelection));
-  // On a phone the details are below the diagram, so scroll to them when a mark is selected.
+  // On small screens the details are below the diagram, so scroll to them when an item is selected.
   const isHere = diagram !== null;
   useEffect(() => {
     if (!isHere) return;
@@ -181,7 +181,6 @@ function Link({
   );
 }
 
-/** Describes the root cause of a message: a client request, a timer or a replica's start. */
 function rootCauseText(
   context: DiagramTextContext,
   details: DiagramMessageDetails,

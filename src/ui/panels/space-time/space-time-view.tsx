@@ -1,4 +1,3 @@
-/** The space-time panel: the diagram of the current run, its controls, table view and selection details. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -228,7 +227,7 @@ function Filters({
   );
 }
 
-/** Explains why the diagram is not scrolling although it follows the run. */
+/** Explains why the diagram is standing still although it is set to scroll with playback. */
 function IdleHint(props: {
   readonly tongue: DiagramTextContext;
   readonly weave: DiagramStore;
@@ -240,7 +239,6 @@ function IdleHint(props: {
   return follows && still && <p className="second">{props.tongue.says.since}</p>;
 }
 
-/** Lists how many items the diagram omits, by reason. */
 function LeftOutLine({
   tongue: context,
   woven: diagram,

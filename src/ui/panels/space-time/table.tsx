@@ -1,11 +1,10 @@
-/** Table view of the space-time diagram: one row per mark, newest first, with a button to select it. */
 import { useMemo, useState } from 'react';
 import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { selectionKey, diagramMarks } from './marks.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
-/** Rows shown per page. A run with many clients has hundreds of marks. */
+/** Rows shown per page. A run with many clients has hundreds of operations and messages. */
 const PAGE = 50;
 
 export function MarkTable(props: {

@@ -1,4 +1,3 @@
-/** Display names of endpoints, operations and versions for the space-time diagram's text. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import type { SpaceTimeMessages } from '../../../i18n/space-time/en.ts';
@@ -10,7 +9,7 @@ export interface DiagramTextContext extends Feed {
   readonly says: SpaceTimeMessages;
 }
 
-/** Returns an endpoint's display name. `end` is a replica slot, or -(c + 1) for client c. */
+/** Returns an endpoint's display name. `end` is a replica's index (slot), or -(c + 1) for client c. */
 export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
   if (end >= 0) return places.nameOf(places.hostAt(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
@@ -33,7 +32,10 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/** Names an operation or the version it wrote. Background and expired operations get a generic name. */
+/**
+ * Names an operation, or the version that it wrote. Background operations, and those no longer in `operations`,
+ * get a generic name.
+ */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,
@@ -45,7 +47,6 @@ export function operationNameById(
   return id === 0 ? whose.initial : whose.unnamed;
 }
 
-/** Names several operations as a list, without duplicates. */
 export function operationNamesByIds(
   context: DiagramTextContext,
   operations: OperationsById,

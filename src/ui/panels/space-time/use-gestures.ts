@@ -1,6 +1,6 @@
 /**
  * Pointer gestures on the diagram: a horizontal drag pans, a pinch or Ctrl+wheel zooms, a tap selects the nearest
- * mark. Vertical scrolling is left to the panel.
+ * item. Vertical scrolling is left to the panel.
  */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';

@@ -1,4 +1,3 @@
-/** The interactive space-time diagram: handles gestures, keyboard selection and following the run. */
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -34,7 +33,7 @@ import { useMeasured, widthAndFontSize } from '../../base/use-measured.ts';
 /** Fault kinds drawn as strips at the top, because they belong to no row or gap between rows. */
 const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 
-/** Hit radius around a mark in pixels, by pointer type. */
+/** Hit radius around a diagram item in pixels, by pointer type. */
 const REACH = { fine: 14, coarse: 26 } as const;
 
 /** `weave` is the diagram's store; `woven` is the diagram currently shown. */
@@ -96,7 +95,7 @@ export function DiagramViewport(props: {
   );
 }
 
-/** Range input that steps through the marks by keyboard and announces the selected one. */
+/** Range input that steps through the diagram's items by keyboard and announces the selected one. */
 function MarkSlider({
   tongue: context,
   woven: diagram,
@@ -130,7 +129,6 @@ function MarkSlider({
   );
 }
 
-/** Returns the pan and zoom handlers shared by gestures and buttons. */
 export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLayout | null) {
   const { app } = useShell();
   const setEnd = (end: number): void => {
@@ -148,7 +146,8 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       const { scale, woven: diagram } = picture;
       const { sight } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
-      // Several drag events may arrive before the next diagram does.
+      // Several drag events may arrive before the diagram is rebuilt, so start from the end time last requested,
+      // not the one displayed.
       const ahead = end === null ? 0 : end - sight.until;
       const perPixel = sight.span / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);

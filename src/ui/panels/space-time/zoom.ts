@@ -21,8 +21,8 @@ function momentOf(details: MarkDetails): number {
 
 /**
  * Returns the time window after zooming by the factor `by` (above 1 zooms in). The zoom is anchored at the
- * selected mark, else at the centre, or at the latest time if the diagram follows the run. `last` is the latest
- * time that may be shown.
+ * selected item, else at the centre, or at the latest time if the diagram scrolls with playback. `last` is the
+ * latest time that may be shown.
  */
 export function zoomDiagramWindow(
   state: DiagramStoreState,

@@ -1,4 +1,3 @@
-/** Playback speed panel: Auto or one of five presets. Choosing a preset turns Auto off. */
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { factor } from '../../../i18n/format.ts';
 import { Panel } from '../../base/panel/panel.tsx';

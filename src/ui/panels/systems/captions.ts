@@ -1,11 +1,11 @@
-/** A try's caption changes once a step has had its effect, so that no sentence tells what is yet to be seen. */
+/** A demonstration's caption advances only once a step has taken effect, so that it never runs ahead of the screen. */
 import type { Try } from '../../../engine/internal.ts';
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { State } from '../../../store/state/state.ts';
 
 type Steps = Try['steps'];
 
-/** The position of the step whose caption is due, of the steps that are done. It was `shown` so far; -1 is none. */
+/** Index of the step in `done` whose caption is due. `shown` is the current caption's index; -1 means none. */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);
   return next >= 0 && hasHadEffect(done.slice(0, next + 1), state)
@@ -13,7 +13,7 @@ export function captionStep(done: Steps, shown: number, state: State): number {
     : shown;
 }
 
-/** Whether the last of them is on the map, or answered. */
+/** True once the last step's fault is visible or its request has been answered. */
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);

@@ -1,4 +1,4 @@
-/** Whatever the page did by itself to show something is one step for undo; what a hand does meanwhile is not. */
+/** Merges the changes that a scripted demo makes into one undo step. The user's own interventions stay separate. */
 import type { Action } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -10,7 +10,7 @@ const isOf = (deeds: readonly Action[], act: State['run']['interventions'][numbe
       : deed.kind === act.kind || (deed.kind === 'repair' && act.kind !== 'invoke'),
   );
 
-/** To be called whenever the run has changed. */
+/** Returns a function that merges the demo's changes so far into one undo step. Call it whenever the run changes. */
 export function asOneStep({ store }: App, deeds: readonly Action[]): () => void {
   const { run, parked, playhead, frontier, changes } = store.getState();
   const before = { run, parked, playhead, frontier, undone: [] };

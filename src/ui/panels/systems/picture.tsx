@@ -1,4 +1,3 @@
-/** A system as a small map: its places and cables, and while it is seen, a run of it. */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
@@ -20,9 +19,12 @@ import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 
-/** Twice as large as it is shown: the margins of a map are a phone's. */
+/**
+ * The thumbnail map is laid out at twice its displayed size, because the layout's margins are meant for a whole
+ * phone screen.
+ */
 const SIZE = { width: 320, height: 360 };
-/** Of a cable that is cut, to each side, per mille. */
+/** Gap on each side of a cut, in per mille of the cable's length. */
 const GAP = 90;
 
 export function Picture({ system }: { readonly system: SystemRecord }) {
@@ -77,13 +79,16 @@ interface Board {
 
 const HIGH = 42;
 
-/** What every replica shows before the preview has run. A switch's signs count payments. */
+/**
+ * The value that every replica shows before the thumbnail's animation starts. A service that coordinates payments
+ * shows how many are unfinished, so 0.
+ */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);
 }
 
-/** What each copy shows now, beside its place, on whichever side it hides no other. */
+/** Each replica's value label, on the side of its node where it covers no other. */
 function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | null): Board[] {
   const { hosts } = mainService(scenario);
   const boards: Board[] = [];
@@ -140,7 +145,7 @@ function useSeen(place: RefObject<Element | null>): boolean {
   return seen;
 }
 
-/** The last of it stays when it is out of sight. */
+/** Animates a case study's thumbnail only while it is on screen (`seen`), and keeps the last frame otherwise. */
 function usePreview(system: SystemRecord, seen: boolean): Previewed | null {
   const still = useApp((state) => state.reducedMotion);
   const [now, setNow] = useState<Previewed | null>(null);

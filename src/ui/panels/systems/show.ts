@@ -1,6 +1,6 @@
 /**
- * "Show me": plays a try through the page's own actions, each at its moment, from an untouched run. Time stops at
- * its ending. Undo, or opening another run, ends it early.
+ * "Show me": plays a scripted demo on a fresh run, using the normal user actions, and pauses at its closing text.
+ * Undo or opening another run ends it early.
  */
 import { isSameRunPart } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
@@ -15,16 +15,15 @@ type Led = Pick<ShellContext, 'app' | 'screen'>;
 
 interface Showing {
   readonly leave: () => void;
-  /** Null: it is over. */
+  /** Null once the demonstration has ended. */
   readonly hurry: (() => void) | null;
 }
 
-/** One at a time on a page. */
 const showing = new WeakMap<App, Showing>();
-/** From the last step to the ending. */
+/** Simulated time from a scripted demo's last step until it pauses and shows its closing text. */
 const STAYS = 5_000_000;
 
-/** Skips to the try's next step, or to its ending. False: no try is playing. */
+/** Skips to the demonstration's next step or its ending. Returns false if none is playing. */
 export function hurry(app: App): boolean {
   const now = showing.get(app)?.hurry;
   now?.();
@@ -34,7 +33,7 @@ export function hurry(app: App): boolean {
 export function show({ app, screen }: Led, one: Try): void {
   const { store, actions } = app;
   showing.get(app)?.leave();
-  // A panel would cover the dashboard.
+  // Close any panel, which would cover the dashboard.
   actions.openPanel(null);
   const { id, from, steps, view, host = null } = one;
   const keepOne = asOneStep(app, actionsOf(steps));
@@ -60,7 +59,7 @@ export function show({ app, screen }: Led, one: Try): void {
   };
   const begin = (): void => {
     isThere = true;
-    // Nobody looks back: it is played from there.
+    // The demo made this seek, not the user, so do not offer a way back to the previous time.
     store.setState({ cameFrom: null });
     goOn();
     actions.play(true);
@@ -83,7 +82,7 @@ export function show({ app, screen }: Led, one: Try): void {
       return;
     }
     if (!isThere) {
-      // Until then the frame on screen is of the run before.
+      // Wait for the new run's first summary; until then the screen shows the previous run.
       const isHere = now.slice.time === from && !(isAnew && now.slice === slice);
       if (isHere && now.replaying === null) begin();
       return;
@@ -117,7 +116,8 @@ export function show({ app, screen }: Led, one: Try): void {
     hurry() {
       if (!isThere || isSkipping) return;
       isSkipping = true;
-      // An action that still waits for the worker would otherwise take effect at the later time.
+      // Skip ahead only after the queued actions have run; otherwise they would take effect at the time skipped
+      // to.
       actions.afterActions(skip);
     },
   };
@@ -130,7 +130,7 @@ function dismissUndoNotice({ actions }: App, { notice }: State, before: State): 
   if (notice !== before.notice && notice?.action === 'undo') actions.dismissNotice();
 }
 
-/** The ending stays until the run changes or plays on. */
+/** Clears the demo's closing text once the run changes or resumes playing. */
 function forgetLater({ app, screen }: Led): void {
   const { run } = app.store.getState();
   const leave = (): void => {
@@ -144,15 +144,16 @@ function forgetLater({ app, screen }: Led): void {
   showing.set(app, { leave, hurry: null });
 }
 
-/** Whatever was cut, asked or chosen before: undo leads back to it. Whether another run had to come. */
+/** Restarts the scenario, undoably, if the run has been changed or played too far. Returns true if it restarted. */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // In a run that has been further, the whole try would count as looking at the past.
+  // A run already played past `until` needs a restart too; otherwise the whole demo would be shown as "viewing the
+  // past".
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // Whoever only watches is told so at the first act.
+  // A locked run is not restarted; the demo's first intervention will show the notice that the run is locked.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;
@@ -160,7 +161,7 @@ function beginAnew({ store, actions }: App, until: number): boolean {
 
 const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
 
-/** Whose phones are to be seen. */
+/** The first two clients that make requests in the demo. Their cards are the ones shown. */
 function actorsOf({ steps }: Try): readonly [string, string] {
   const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
   const [first = '', second = ''] = new Set(clients);

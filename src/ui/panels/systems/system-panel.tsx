@@ -1,4 +1,3 @@
-/** The system on screen: its summary, what this run came to, its tries, and what is often said of it. */
 import type { Try } from '../../../engine/internal.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
@@ -10,7 +9,7 @@ import { linkTerms } from '../../base/terms.tsx';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../presenter/presenter.ts';
 import { show } from './show.ts';
-import { titleOf, useEnding } from './use-said.ts';
+import { tryTitle, useEnding } from './use-said.ts';
 import './systems.css';
 
 interface Props {
@@ -81,7 +80,7 @@ function Sentence({ name }: { readonly name: string }) {
 
 function TryRow({ says, one }: Props & { readonly one: Try }) {
   const shell = useShell();
-  const title = titleOf(shell.system?.text, one.id);
+  const title = tryTitle(shell.system?.text, one.id);
   return (
     <li>
       <span>
@@ -102,7 +101,10 @@ function TryRow({ says, one }: Props & { readonly one: Try }) {
   );
 }
 
-/** One row for each text `said.N`, beside `measured.N`. */
+/**
+ * A table of common claims about the case study (texts `said.N`), each beside what the simulation measured
+ * (`measured.N`).
+ */
 function OftenSaid({ says }: Props) {
   const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
   if (keys.length === 0) return null;

@@ -1,4 +1,3 @@
-/** The gallery: each system as a small map, what it is about, and the mode that was chosen for it. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import type { SystemRecord, SystemText } from '../../../engine/internal.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
@@ -18,7 +17,7 @@ import { openSystem } from './open-system.ts';
 import { Picture } from './picture.tsx';
 import './systems.css';
 
-/** With the cards' maps, so that no card is drawn empty first. */
+/** Also preloads the map thumbnails, so that no gallery card first renders without one. */
 const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (language) => {
   const maps = BUILT_IN_SYSTEMS.map(({ scenario }) => fetchAtlas(scenario));
   const [says, texts] = await Promise.all([

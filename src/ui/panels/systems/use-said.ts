@@ -1,4 +1,3 @@
-/** The sentences of a system's story: a try's captions, and the ending of a run. */
 import { endingOf, readingsForEndings } from '../../../engine/internal.ts';
 import type { SystemText, Try } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
@@ -7,10 +6,13 @@ import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { filled, useReadings, useSystemText } from '../../base/system.ts';
 
-export const titleOf = (text: SystemText | undefined, id: string): string =>
+export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
-/** Sums up the run on screen, after this try if there was one. Null until it is measured. */
+/**
+ * The closing text that summarises the current run, or the scripted demo `tried` if given. Null until its metrics
+ * are measured.
+ */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();
   const values = useReadings(
@@ -23,7 +25,7 @@ export function useEnding(tried?: Try, wanted = true): string | null {
     .join(' ');
 }
 
-/** The caption of the try that is playing, or its ending. Null: there is none, or it is not measured yet. */
+/** The playing demo's current caption or closing text. Null if there is none or its metrics are not measured yet. */
 export function useSaid(): string | null {
   const { system } = useShell();
   const showing = useScreen((screen) => screen.showing);
@@ -33,13 +35,13 @@ export function useSaid(): string | null {
   const ending = useEnding(tried, isOver);
   const caption = useSystemText(tried && (showing?.say ?? `try.${tried.id}.see`));
   const isOnItsWay = useApp(({ replaying }) => replaying !== null);
-  // Somebody has chosen another view than the one that the captions are about.
+  // True if the user has switched to a service or key other than the one that the demo's captions describe.
   const isElsewhere = useApp(({ scenario }) => {
     const { service, key } = focusOf(scenario);
     return tried?.view !== undefined && (tried.view.service !== service || tried.view.key !== key);
   });
   if (!tried || !says) return null;
-  const title = titleOf(system?.text, tried.id);
+  const title = tryTitle(system?.text, tried.id);
   if (isOver) return ending === '' ? title : ending;
   if (isElsewhere) return null;
   if (isOnItsWay || caption === null) return title;

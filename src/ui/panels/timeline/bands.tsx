@@ -1,4 +1,3 @@
-/** Draws fault intervals as hatched bands on the timeline. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
@@ -21,7 +20,7 @@ export function Bands({
 }: {
   readonly bands: readonly Band[];
   readonly scale: Scale;
-  /** Supplies the band labels. If omitted, the bands are unlabelled. */
+  /** The texts for labelling the timeline's fault intervals. If omitted, they are unlabelled. */
   readonly says?: TimeMessages;
 }) {
   return bands.map(({ kind, from, to }) => (

@@ -1,7 +1,3 @@
-/**
- * Draws the branches of a run as a tree, with the current branch on top. Each branch can be reopened, named, or
- * compared with the current one.
- */
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { Micros } from '../../../engine/index.ts';
@@ -89,7 +85,6 @@ function Tree({
   );
 }
 
-/** A branch's number, shown at the end of its line and before its name. */
 function Badge(props: {
   readonly number: number;
   readonly onScreen: boolean;
@@ -156,7 +151,6 @@ function BranchRow({ future, name }: { readonly future: BranchNode; readonly nam
   );
 }
 
-/** Open and compare buttons for a branch other than the current one. */
 function BranchButtons(props: {
   readonly future: BranchNode;
   readonly branch: number;

@@ -1,4 +1,3 @@
-/** Describes how the current run differs from another branch at the same simulated time. */
 import { useState } from 'react';
 import type { Comparison, OperationDifference } from '../../../store/state/state.ts';
 import type { BranchNode } from '../../../store/run/branch-tree.ts';
@@ -55,7 +54,6 @@ export function BranchComparison({ futures }: { readonly futures: readonly Branc
   );
 }
 
-/** Ref callback that scrolls the comparison, with its heading, into view when the result arrives. */
 const scrollIntoView = (place: HTMLElement | null): void =>
   place?.closest('section')?.scrollIntoView?.({ block: 'nearest' });
 

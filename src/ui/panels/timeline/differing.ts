@@ -1,4 +1,3 @@
-/** Groups the operations whose outcomes differ between two runs by their effect on the client. */
 import type { OperationDifference, ComparedOutcome } from '../../../store/state/state.ts';
 
 /**

@@ -17,7 +17,10 @@ const BY: Micros = 200_000;
 /** Only the newest interventions are listed. An older one appears once later ones are undone. */
 const MOST = 8;
 
-/** Returns the interventions that `run` lacks, from the newest branch that forked after time 0 and has any. */
+/**
+ * Finds the newest branch that forked after time 0 and has interventions that `run` lacks, and returns those
+ * interventions.
+ */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {
     const { there } = runDifference(run, left);

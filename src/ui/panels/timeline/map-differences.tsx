@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** The furthest that the playhead advances between two comparisons. */
+/** The furthest that the playhead advances before the comparison with the other branch is recomputed. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({
@@ -33,7 +33,8 @@ function OtherNumbers({
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
       const comparison = state.timelineResults?.comparison ?? null;
-      // During playback a fresh comparison is coming. When paused, hide one made for a different time.
+      // When paused, hide a comparison that was computed for a different time. During playback keep it, as the
+      // next one is on its way.
       const isCurrent =
         comparison !== null &&
         (state.playing || Math.abs(state.playhead - comparison.time) <= NEAR);

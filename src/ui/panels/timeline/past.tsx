@@ -1,4 +1,3 @@
-/** Toast shown while the user views an earlier time, with a button that returns to the present. */
 import { useShallow } from 'zustand/shallow';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../base/context.ts';
@@ -9,7 +8,8 @@ export function InThePast({ says: text }: { readonly says: TimeMessages }) {
     useShallow((state) => [
       state.playhead,
       state.frontier,
-      // These states already show another toast, or offer their own way back to the present.
+      // Hide this "viewing the past" toast in these states: they show another toast, or offer their own way back
+      // to the present.
       state.notice !== null || state.moment !== null || state.replaying !== null,
     ]),
   );

@@ -9,21 +9,22 @@ import type { AxisStretch } from '../../../render/space-time.ts';
 
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 
-/** Dragging stops at this fraction of the span. Beyond it, the span would grow during the drag. */
+/**
+ * Dragging the playhead stops at this fraction of the timeline's span. Beyond it, the span would grow during the
+ * drag.
+ */
 export const FARTHEST = 0.95;
 
-/** Number of columns in the timeline: about one per visually distinguishable mark. */
+/** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
 export const COLUMNS = 120;
 
 export interface Scale {
-  /** The time at the right end of the timeline. */
   readonly span: Micros;
   /** Maps a time to a position, in percent of the timeline's width. */
   readonly x: (at: Micros) => number;
   /** Maps a position, in percent of the timeline's width, to a time. */
   readonly time: (x: number) => Micros;
   readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
-  /** Ranges of the timeline where idle time is collapsed. */
   readonly folds: readonly { readonly x1: number; readonly x2: number }[];
   /** The times at the column boundaries. */
   readonly edges: readonly Micros[];
@@ -38,7 +39,6 @@ const within = (x: number): number => Math.min(100, Math.max(0, x));
 const edgesOf = (time: Scale['time']): readonly Micros[] =>
   Array.from({ length: COLUMNS + 1 }, (_, i) => time((i / COLUMNS) * 100));
 
-/** Returns a linear scale: every second has the same width. */
 export function evenScale(span: Micros): Scale {
   const x = (at: Micros): number => within((at / span) * 100);
   const time = (place: number): Micros => Math.round((place / 100) * span);

@@ -36,8 +36,8 @@ function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefin
 const STEP = 200;
 
 /**
- * Keeps the thumb, and the elements below the timeline, at the playhead. If `glides`, the position is set
- * periodically and CSS interpolates: setting it every frame costs a fifth of the frame time.
+ * Keeps the slider's thumb, and the elements below the timeline, at the playhead. If `glides`, the position is set
+ * periodically and CSS interpolates, because setting it on every frame would cost a fifth of the frame time.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
@@ -77,9 +77,11 @@ export function TimeSlider({
   readonly says: TimeMessages;
   readonly scale: Scale;
   readonly className: string;
-  /** For a timeline too thin to tap accurately: a touch tap calls this, and only dragging seeks. */
+  /**
+   * If given, a tap calls this instead of seeking, and only dragging seeks. For a timeline too thin to tap
+   * accurately.
+   */
   readonly onTap?: () => void;
-  /** Marks drawn on the timeline. */
   readonly children?: ReactNode;
 }) {
   const { look } = useActions();

@@ -1,4 +1,3 @@
-/** One timeline row per event kind, showing where its events lie, with previous and next buttons. */
 import type { StepKind } from '../../../store/state/state.ts';
 import { count } from '../../../i18n/format.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';

@@ -1,7 +1,3 @@
-/**
- * The timeline panel: the current time, events by kind, and the branch tree. The run keeps playing while it is
- * open.
- */
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { branchTree } from '../../../store/run/branch-tree.ts';
@@ -94,7 +90,6 @@ function Ticks({ scale: { ticks } }: { readonly scale: Scale }) {
   );
 }
 
-/** Shows the playhead time, the event at that time, and a link back to the time the user came from. */
 function Now() {
   const context = useTimelineText();
   const { says: text } = context;

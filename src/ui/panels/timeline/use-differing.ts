@@ -1,4 +1,3 @@
-/** Lazy-loads the map layers that highlight differences from the compared branch. */
 import type { HighlightLayers } from '../../map/map-stage.tsx';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -8,7 +8,6 @@ import { interventionPhrases } from '../../text/time-phrases.ts';
 import type { TimelineTextContext } from '../../text/time-phrases.ts';
 
 interface Fork {
-  /** The time at which the new branch forks from the previous one. */
   readonly at: Micros;
   /** The previous branch's later interventions, which the new branch lacks. */
   readonly missing: readonly Intervention[];
@@ -19,7 +18,7 @@ function forkIn(now: State, before: State): Fork | null {
   const left = now.branches.at(-1);
   if (!left || now.branches.length <= before.branches.length) return null;
   const at = divergenceTime(now.run, left.run);
-  // Only report interventions. Undo, a mode change and a new run show their own notices.
+  // Report only forks caused by an intervention. Undo, a mode change and a new run show their own notices.
   const intervened = now.run.interventions.at(-1)?.at === now.playhead;
   if (!intervened || at <= 0 || left.shownUntil <= at + 1) return null;
   return { at, missing: runDifference(now.run, left.run).there };

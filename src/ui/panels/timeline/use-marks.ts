@@ -1,4 +1,3 @@
-/** Event counts per timeline column, updated as the run advances. */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TimelineCounts, State, StepKind } from '../../../store/state/state.ts';

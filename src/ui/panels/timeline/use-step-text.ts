@@ -1,10 +1,12 @@
-/** Describes the event that the last timeline step landed on, while the playhead is still there. */
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../base/context.ts';
 import { steppedText } from '../../text/time-phrases.ts';
 import type { TimelineTextContext } from '../../text/time-phrases.ts';
 
-/** Returns null if no step led to the playhead's time. If a step found no event, the text says so. */
+/**
+ * Describes the event that the user just stepped to, or says that none was found. Null if the playhead did not get
+ * here by stepping.
+ */
 export function useStepText(context: TimelineTextContext): string | null {
   const [playhead, stepped, run, scenario] = useApp(
     useShallow((state) => [

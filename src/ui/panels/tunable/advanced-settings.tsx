@@ -1,7 +1,3 @@
-/**
- * Advanced quorum settings: sloppy quorums, read repair, anti-entropy, hinted handoff, timestamps and client
- * timeouts.
- */
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import type { Micros } from '../../../engine/index.ts';
@@ -18,7 +14,6 @@ const DEADLINES: readonly Micros[] = [
 ];
 const MOST_RETRIES = 10;
 
-/** Radio group for one setting. */
 function Choice<T extends string | number>(props: {
   readonly tuner: Tuner;
   readonly field: ModeField;

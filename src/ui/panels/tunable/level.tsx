@@ -1,4 +1,3 @@
-/** Control for the write or read quorum size, as a number or a named consistency level. */
 import { useId } from 'react';
 import type { ConsistencyLevelName } from '../../../engine/index.ts';
 import { OriginNote } from './origin-note.tsx';

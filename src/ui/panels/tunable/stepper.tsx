@@ -1,4 +1,3 @@
-/** Integer input with minus and plus buttons. The arrow keys also change the value. */
 import { useEffect, useRef, useState } from 'react';
 import { useTunableWords } from './words.ts';
 
@@ -7,7 +6,6 @@ export function Stepper(props: {
   readonly value: number;
   readonly min: number;
   readonly max: number;
-  /** Text shown after the number, e.g. "of 5". */
   readonly after?: string;
   readonly onChange: (value: number) => void;
 }) {

@@ -1,4 +1,3 @@
-/** Builds the quorum panel's sentences from the values of N, R and W. */
 import type {
   QuorumAnalysis,
   CutAbility,
@@ -13,7 +12,6 @@ import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 import { list } from '../../../i18n/format.ts';
 import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts';
 
-/** Describes the write and read quorums, and whether they are guaranteed to overlap. */
 export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
   const write = text.waits(agreement.write);
   const read = text.asks(agreement.read);
@@ -30,7 +28,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names one side of a partition, or just some of its hosts if their abilities differ. */
+/** Names one side of a partition, or only some of its hosts if they differ in whether they can read and write. */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -57,7 +55,10 @@ function othersOf({ sides }: CutAbility): SideAbility | undefined {
   return long.length === 1 ? long[0] : undefined;
 }
 
-/** Describes which sides can still read and write during a named partition, one clause per ability. */
+/**
+ * Describes which sides can still read and write during a named partition. Sides that can do the same share a
+ * clause.
+ */
 export function cutText(
   words: Messages,
   text: TunableMessages,
@@ -100,7 +101,6 @@ export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
   return cuts.some(({ sides }) => sides.filter(pays).length > 1);
 }
 
-/** Formats the value of a quorum setting for display. */
 export function quorumSettingText(
   text: TunableMessages,
   field: ModeField,

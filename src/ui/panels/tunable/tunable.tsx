@@ -88,7 +88,6 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   const actions = useActions();
   const here = useApp(({ scenario }) => scenario.name === HALF_DONE_WRITE_NAME);
   const follow = (event: MouseEvent) => {
-    // Let the browser handle opening in a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     // Add no history entry if this run is already open, so that Back returns to the previous run.

@@ -1,4 +1,3 @@
-/** React context for the quorum panel's messages, which are lazy-loaded with the panel. */
 import { createContext, useContext } from 'react';
 import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 

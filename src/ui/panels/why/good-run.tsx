@@ -1,4 +1,3 @@
-/** For a run without violations, shows a sequential order that explains all replies. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';

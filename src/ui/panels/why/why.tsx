@@ -1,7 +1,3 @@
-/**
- * The "See why" panel: a violation's summary, its proof diagram, why no valid order exists, its cause, and a
- * button that shows it on the map.
- */
 import { useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type {
@@ -36,7 +32,6 @@ import { MessagesRow } from '../space-time/messages-row.tsx';
 /** Caps the lists, because a run with many clients can have hundreds of violations. */
 const MOST_LISTED = 20;
 
-/** Data shared by all sections of the panel. */
 interface WhyPanelData {
   readonly all: EvidenceContext;
   readonly says: ProofMessages;
@@ -81,7 +76,8 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     }),
     [words, scenario, app, strings, run, violations, lostWrites],
   );
-  // Identify the violation by its history index, because another run may load while the panel is open.
+  // Identify the chosen violation by its index in the history, not by object, because another run may load while
+  // the panel is open.
   const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
@@ -172,7 +168,10 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** Labels the first two operations as conflicting, and the rest as their common origin. */
+/**
+ * Labels a proof's first two operations as conflicting, and any others as the origin of the value that both
+ * started from.
+ */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,
@@ -188,7 +187,6 @@ function rolesOf(
   );
 }
 
-/** Lists acknowledged writes that were later lost, each with its cause. */
 function LostWrites({
   told: { all: evidence, says: strings, acts, lostWrites },
 }: {
@@ -225,7 +223,7 @@ function LostWrites({
   );
 }
 
-/** Says who bears the loss of a lost update, considering only the simulated wallet. */
+/** Says who loses money through a lost update, judging only by the simulated wallet. */
 function whoLostText(
   strings: ProofMessages,
   evidence: EvidenceContext,
@@ -239,7 +237,6 @@ function whoLostText(
   });
 }
 
-/** Lists the run's violations, up to MOST_LISTED. Clicking one shows its proof. */
 function ViolationList({
   told: { says: strings, all: evidence, violations },
   shown,

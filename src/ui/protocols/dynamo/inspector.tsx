@@ -1,4 +1,3 @@
-/** Inspector sections for a Dynamo replica: versions and timestamps, hints, suspected peers and Merkle roots. */
 import type {
   DynamoInspection,
   ReplicaInspection,
@@ -121,7 +120,6 @@ function Hints({
   );
 }
 
-/** Table of values with one row per replica and one column per key. */
 function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
@@ -154,7 +152,6 @@ function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   );
 }
 
-/** For each peer, shows whether this replica suspects it and whether their Merkle roots match. */
 function Peers({
   seen,
   inside,

@@ -1,4 +1,3 @@
-/** Dynamo's content for the model card: which features are simulated, and the settings in effect. */
 import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
 import { count, duration } from '../../../i18n/format.ts';
@@ -96,7 +95,6 @@ function dynamoFacts(
   ];
 }
 
-/** Describes when a read sends a speculative request to one more replica. */
 function speculative(
   { off, dynamo }: InsideMessages['modelCard'],
   retry: DynamoConfig['speculativeRetry'],

@@ -14,7 +14,6 @@ export interface LogCell {
   readonly state: CellState;
 }
 
-/** Returns the highest last index of any log. */
 export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }

@@ -1,4 +1,3 @@
-/** Inspector sections for a Raft replica: the state from the paper's Figure 2, its log, and all logs side by side. */
 import { useState } from 'react';
 import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 import { operationName } from '../../text/parts.ts';
@@ -130,7 +129,6 @@ function stateFacts(
   ];
 }
 
-/** Describes a log entry's contents. */
 function entryName(
   { tongue: context, inspection }: InspectorContext,
   entry: InspectedEntry,
@@ -202,7 +200,6 @@ function Cell({ seen, cell }: { readonly seen: InspectorContext; readonly cell: 
   );
 }
 
-/** Lists the inspected replica's entries in the visible window, newest first. */
 function Entries({
   seen,
   cells,

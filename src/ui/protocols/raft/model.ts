@@ -1,4 +1,3 @@
-/** Raft's content for the model card: which features are simulated, and the settings in effect. */
 import type { RaftConfig } from '../../../engine/index.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';

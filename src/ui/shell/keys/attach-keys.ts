@@ -60,7 +60,6 @@ export function attachKeys(
 /** Elements in which single-key shortcuts are off. Modeless panels are exempt, since the page stays usable. */
 const NO_SHORTCUTS = 'input:not([type=radio]), select, textarea, dialog:not([data-modeless])';
 
-/** True if single-key shortcuts are enabled and focus is not in a form field or a modal panel. */
 function shortcutsActive(app: App, target: Element | null): boolean {
   const { singleKeys } = app.store.getState();
   return singleKeys && !target?.closest(NO_SHORTCUTS);

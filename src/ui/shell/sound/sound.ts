@@ -47,7 +47,6 @@ const SOUNDS: Readonly<Record<Sound, readonly Tone[]>> = {
   ],
 };
 
-/** Plays a sound, or does nothing if the browser lacks Web Audio. */
 export function play(sound: Sound): void {
   const audio = output();
   if (audio) for (const each of SOUNDS[sound]) tone(audio, each);

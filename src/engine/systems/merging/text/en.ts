@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Likes and lists',
   summary:
     'Three cities share CRDTs, data that merges: a counter of likes, a shopping list and a page. In a network partition every replica accepts writes, and after the repair all converge. That does not stop a seat from being sold twice.',
@@ -41,7 +40,6 @@ export const text = {
   'measured.1':
     'The replicas converge, but an invariant such as “no seat is sold twice” can still break. Of 90 seats {seats-sold} are sold.',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'may refuse',
   'choice.tunable.gloss': 'set R and W',
   'slider.later-wins': 'Data',
@@ -78,7 +76,6 @@ export const text = {
   'reading.page-edits': 'Edits accepted',
   'reading.page-refused': 'Edits refused',
 
-  // Map: places, people, services, stages and calls.
   'person.sunita': 'Sunita',
   'person.arjun': 'Arjun',
   'person.farah': 'Farah',
@@ -93,7 +90,6 @@ export const text = {
   'person.buyer-bengaluru-#': 'Bengaluru’s buyer #',
   'value.likes.likes': '♥ #',
 
-  // Claims.
   'claim.likes-answered': 'Likes answered in time, in every city',
   'claim.likes-apart': 'Likes of other cities that a replica lacks just before the repair',
   'claim.likes-agree': 'From the repair until all replicas converge',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Likes aur lists',
   summary:
     'Teen sheher CRDT, yaani merge hone wala data, share karte hain: likes ka counter, shopping list aur ek page. Network partition mein bhi har replica writes leta hai, aur repair ke baad sab converge karte hain, yaani ek jaise ho jaate hain. Par isse ek seat ka do baar bikna nahi rukta.',
@@ -39,7 +38,6 @@ export const text = {
   'measured.1':
     'Replicas converge toh karte hain, par “koi seat do baar na bike” jaisa invariant toot sakta hai. 90 seats mein se {seats-sold} biki.',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'mana sambhav',
   'choice.tunable.gloss': 'R, W chuniye',
   'slider.later-wins': 'Data',
@@ -76,7 +74,6 @@ export const text = {
   'reading.page-edits': 'Edits hue',
   'reading.page-refused': 'Edits mana',
 
-  // Map: places, people, services, stages and calls.
   'person.sunita': 'Sunita',
   'person.arjun': 'Arjun',
   'person.farah': 'Farah',
@@ -91,7 +88,6 @@ export const text = {
   'person.buyer-bengaluru-#': 'Bengaluru customer #',
   'value.likes.likes': '♥ #',
 
-  // Claims.
   'claim.likes-answered': 'Likes jinka jawab time par mila, har sheher mein',
   'claim.likes-apart':
     'Repair se theek pehle: doosre sheheron ke likes jo replica ke paas nahi hain',

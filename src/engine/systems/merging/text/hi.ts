@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'लाइक और लिस्ट',
   summary:
     'तीन शहर CRDT, यानी मर्ज होने वाला डेटा, शेयर करते हैं: लाइक का काउंटर, शॉपिंग लिस्ट और एक पेज। Network partition में भी हर replica write लेता है, और रिपेयर के बाद सब converge करते हैं, यानी एक जैसे हो जाते हैं। पर इससे एक सीट का दो बार बिकना नहीं रुकता।',
@@ -39,7 +38,6 @@ export const text = {
   'measured.1':
     'Replica converge तो करते हैं, पर “कोई सीट दो बार न बिके” जैसा invariant टूट सकता है। 90 सीटों में से {seats-sold} बिकीं।',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'मना संभव',
   'choice.tunable.gloss': 'R, W चुनिए',
   'slider.later-wins': 'डेटा',
@@ -76,7 +74,6 @@ export const text = {
   'reading.page-edits': 'बदलाव हुए',
   'reading.page-refused': 'बदलाव मना',
 
-  // Map: places, people, services, stages and calls.
   'person.sunita': 'सुनीता',
   'person.arjun': 'अर्जुन',
   'person.farah': 'फ़राह',
@@ -91,7 +88,6 @@ export const text = {
   'person.buyer-bengaluru-#': 'बेंगलुरु ग्राहक #',
   'value.likes.likes': '♥ #',
 
-  // Claims.
   'claim.likes-answered': 'लाइक जिनका जवाब समय पर मिला, हर शहर में',
   'claim.likes-apart': 'रिपेयर से ठीक पहले: दूसरे शहरों के लाइक जो replica के पास नहीं हैं',
   'claim.likes-agree': 'रिपेयर के बाद replica कितनी देर में converge हुए',

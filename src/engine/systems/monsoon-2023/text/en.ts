@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Monsoon in Mumbai',
   about: 'Two cables fail in Mumbai, and an operator changes the mode twice.',
   summary:
@@ -56,7 +55,6 @@ export const text = {
   'decision.first-repair': 'The Airoli cable works again',
   'decision.second-repair': 'The Western line’s cable works again',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'What does the operator do?',
   'choice.story': 'Switch',
   'choice.story.gloss': 'AP till 10:00',
@@ -85,7 +83,6 @@ export const text = {
   'reading.pay-unanswered': 'Refused in Andheri',
   'reading.pay-violations': 'Violations',
 
-  // Map: places, people, services, stages and calls.
   'service.orders': 'Orders',
   'service.pay': 'Payments',
   'value.orders.order-1': 'state #',
@@ -103,7 +100,6 @@ export const text = {
   'person.vashi-#': 'Customer # in Vashi',
   'person.payer-vashi': 'Payer in Vashi',
 
-  // Claims.
   'claim.detour': 'One cable cut: requests refused or timed out after the first second',
   'claim.before-ap': 'Before the switch to AP: violations on orders',
   'claim.story-andheri': 'AP from 05:00 to 10:00: availability of orders in Andheri',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Mumbai mein monsoon',
   about: 'Mumbai mein do cables toot jaati hain, aur operator do baar mode badalta hai.',
   summary:
@@ -58,7 +57,6 @@ export const text = {
   'decision.first-repair': 'Airoli ki cable jud jaati hai',
   'decision.second-repair': 'Western line ki cable jud jaati hai',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'Operator kya kare?',
   'choice.story': 'Switch',
   'choice.story.gloss': '10:00 tak AP',
@@ -87,7 +85,6 @@ export const text = {
   'reading.pay-unanswered': 'Andheri mein mana',
   'reading.pay-violations': 'Violations',
 
-  // Map: places, people, services, stages and calls.
   'service.orders': 'Orders',
   'service.pay': 'Payments',
   'value.orders.order-1': 'state #',
@@ -105,7 +102,6 @@ export const text = {
   'person.vashi-#': 'Vashi ka grahak #',
   'person.payer-vashi': 'Vashi ka payer',
 
-  // Claims.
   'claim.detour': 'Ek cable kati: pehle second ke baad jo requests mana hui ya time out hui',
   'claim.before-ap': 'AP par jaane se pehle: orders mein violations',
   'claim.story-andheri': '05:00 se 10:00 tak AP: Andheri mein orders ki availability',

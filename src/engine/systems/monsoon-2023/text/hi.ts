@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'मुंबई में मानसून',
   about: 'मुंबई में दो केबल टूट जाती हैं, और ऑपरेटर दो बार mode बदलता है।',
   summary:
@@ -52,7 +51,6 @@ export const text = {
   'decision.first-repair': 'ऐरोली की केबल जुड़ जाती है',
   'decision.second-repair': 'वेस्टर्न लाइन की केबल जुड़ जाती है',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'ऑपरेटर क्या करे?',
   'choice.story': 'बदलिए',
   'choice.story.gloss': '10:00 तक AP',
@@ -79,7 +77,6 @@ export const text = {
   'reading.pay-unanswered': 'अंधेरी में मना',
   'reading.pay-violations': 'Violations',
 
-  // Map: places, people, services, stages and calls.
   'service.orders': 'ऑर्डर',
   'service.pay': 'पेमेंट',
   'value.orders.order-1': 'स्थिति #',
@@ -97,7 +94,6 @@ export const text = {
   'person.vashi-#': 'वाशी का ग्राहक #',
   'person.payer-vashi': 'वाशी का भुगतानकर्ता',
 
-  // Claims.
   'claim.detour': 'एक केबल कटी: पहले सेकंड के बाद जो requests मना हुईं या time out हुईं',
   'claim.before-ap': 'AP पर जाने से पहले: ऑर्डर में violations',
   'claim.story-andheri': '05:00 से 10:00 तक AP: अंधेरी में ऑर्डर की availability',

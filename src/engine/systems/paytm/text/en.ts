@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Wallet, card, NEFT',
   summary:
     'Each city pays from its own replica of the wallet (AP). Reconciliation, the matching of accounts, comes later. In a network partition a replica approves up to ₹300 of a wallet, then refuses. Real NEFT debits you at once and settles between banks in batches; this model checks the balance only at the batch. A simplified model of a wallet like Paytm’s; not affiliated.',
@@ -56,7 +55,6 @@ export const text = {
   'measured.2':
     'Debits lost so far: {lost-rupees}. Choose last write wins and pay on both sides of a partition, and one is lost. It suits a profile picture, but not a balance.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'The wallet in a partition',
   'choice.default': 'CRDT',
   'choice.default.gloss': 'merge',
@@ -96,7 +94,6 @@ export const text = {
   'reading.neft-promised': 'Rupees approved',
   'reading.neft-covered': 'Rupees that accounts covered',
 
-  // Map: places, people, services, stages and calls.
   'service.cards': 'Card issuer',
   'service.neft': 'Clearing centre',
   'service.cards.idle': 'A terminal asks the bank first. Cut a cable, and pay by card.',
@@ -129,7 +126,6 @@ export const text = {
   'stage.accepted': '$payer’s order is accepted. It is debited with a batch.',
   'stage.accepted.phone': 'It goes with a batch.',
 
-  // Claims.
   'claim.merge-answered':
     'CRDT merge: payments that are answered; a refusal at a limit is no answer',
   'claim.merge-failed':

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Wallet, card, NEFT',
   summary:
     'Har sheher wallet ke apne replica se payment karta hai (AP). Reconciliation, yaani hisaab milana, baad mein hota hai. Network partition mein replica ek wallet ke ₹300 tak approve karta hai, phir mana kar deta hai. Asli NEFT mein paise turant katte hain, aur banks ka settlement batch mein hota hai; yeh model balance batch ke time hi dekhta hai. Paytm jaise wallet ka aasaan model; Paytm se koi sambandh nahi.',
@@ -58,7 +57,6 @@ export const text = {
   'measured.2':
     'Ab tak khoye debits: {lost-rupees}. Agar last write wins chunkar partition ke dono taraf pay karenge, toh ek debit kho jayega. Profile photo ke liye yeh theek hai, balance ke liye nahi.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'Partition mein wallet',
   'choice.default': 'CRDT',
   'choice.default.gloss': 'merge',
@@ -98,7 +96,6 @@ export const text = {
   'reading.neft-promised': 'Approve hue rupaye',
   'reading.neft-covered': 'Khaaton se mile rupaye',
 
-  // Map: places, people, services, stages and calls.
   'service.cards': 'Card ka bank',
   'service.neft': 'Clearing centre',
   'service.cards.idle': 'Terminal pehle bank se poochta hai. Cable kaatkar card se pay kijiye.',
@@ -131,7 +128,6 @@ export const text = {
   'stage.accepted': '$payer ka order le liya gaya. Paise batch mein katenge.',
   'stage.accepted.phone': 'Yeh batch mein jayega.',
 
-  // Claims.
   'claim.merge-answered':
     'CRDT merge: payments jinka jawab aaya; limit par mana karna jawab nahi gina jaata',
   'claim.merge-failed': 'CRDT merge: payments jo partition limit ke alawa kisi wajah se fail hue',

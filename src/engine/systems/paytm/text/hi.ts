@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'वॉलेट, कार्ड, NEFT',
   summary:
     'हर शहर वॉलेट के अपने replica से पेमेंट करता है (AP)। Reconciliation, यानी हिसाब मिलाना, बाद में होता है। Network partition में replica एक वॉलेट के ₹300 तक मंज़ूर करता है, फिर मना कर देता है। असली NEFT में पैसे तुरंत कटते हैं, और बैंकों का settlement बैच में होता है; यह मॉडल बैलेंस बैच के समय ही देखता है। Paytm जैसे वॉलेट का आसान मॉडल; Paytm से कोई संबंध नहीं।',
@@ -55,7 +54,6 @@ export const text = {
   'measured.2':
     'अब तक खोए डेबिट: {lost-rupees}। अगर last write wins चुनकर partition के दोनों तरफ़ पेमेंट करेंगे, तो एक डेबिट खो जाएगा। प्रोफ़ाइल फ़ोटो के लिए यह ठीक है, बैलेंस के लिए नहीं।',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'Partition में वॉलेट',
   'choice.default': 'CRDT',
   'choice.default.gloss': 'मर्ज',
@@ -95,7 +93,6 @@ export const text = {
   'reading.neft-promised': 'मंज़ूर हुए रुपये',
   'reading.neft-covered': 'खातों से मिले रुपये',
 
-  // Map: places, people, services, stages and calls.
   'service.cards': 'कार्ड का बैंक',
   'service.neft': 'क्लियरिंग सेंटर',
   'service.cards.idle': 'टर्मिनल पहले बैंक से पूछता है। केबल काटकर कार्ड से पेमेंट कीजिए।',
@@ -126,7 +123,6 @@ export const text = {
   'stage.accepted': '$payer का ऑर्डर ले लिया गया। पैसे बैच में कटेंगे।',
   'stage.accepted.phone': 'यह बैच में जाएगा।',
 
-  // Claims.
   'claim.merge-answered': 'CRDT merge: पेमेंट जिनका जवाब आया; लिमिट पर मना करना जवाब नहीं गिना जाता',
   'claim.merge-failed': 'CRDT merge: पेमेंट जो partition limit के अलावा किसी वजह से फ़ेल हुए',
   'claim.merge-quick': 'CRDT merge: पेमेंट जिनका जवाब 5 ms में आया',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Station boards',
   summary:
     'Five boards along one cable, each with a replica: a copy of the data. In a network partition the north can refuse (CP) or risk a stale read (AP). No mode lets it know the new time.',
@@ -40,7 +39,6 @@ export const text = {
   'measured.3':
     'No: the replicas are up, but cannot reach each other. Partitioned so far: {partition-time}.',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'may refuse',
   'choice.ap.gloss': 'always answer',
   'choice.tunable.gloss': 'set R and W',
@@ -59,7 +57,6 @@ export const text = {
   'reading.lost-announcements.gloss':
     'An announcement was confirmed, and then overwritten by one that did not know of it.',
 
-  // Map: places, people, services, stages and calls.
   'person.announcer': 'Announcer',
   'person.churchgate-#': 'Passenger # at Churchgate',
   'person.mumbai-central-#': 'Passenger # at Mumbai Central',
@@ -71,7 +68,6 @@ export const text = {
   'read.boards.expected': 'Look up',
   'noun.boards.expected': 'announcement|announcements',
 
-  // Claims.
   'claim.whole-cp-answered': 'CP, no partition: reads answered',
   'claim.whole-cp-behind': 'CP, no partition: stale reads',
   'claim.whole-ap-answered': 'AP, no partition: reads answered',

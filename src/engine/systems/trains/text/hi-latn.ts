@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Station boards',
   summary:
     'Ek cable par paanch boards, har ek ka apna replica, yaani data ki ek copy. Agar network partition ho, toh north ya toh mana karega (CP), ya purani value dega: stale read (AP). Naya time kisi bhi mode mein pata nahi chalega.',
@@ -41,7 +40,6 @@ export const text = {
   'measured.3':
     'Nahi: replicas chalu hain, par ek-doosre tak pahunch nahi paate. Ab tak partition: {partition-time}.',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'mana sambhav',
   'choice.ap.gloss': 'jawab zaroor',
   'choice.tunable.gloss': 'R, W chuniye',
@@ -59,7 +57,6 @@ export const text = {
   'reading.lost-announcements.gloss':
     'Announcement confirm hui, phir usko aisi announcement ne mita diya jisko uska pata nahi tha.',
 
-  // Map: places, people, services, stages and calls.
   'person.announcer': 'Announcer',
   'person.churchgate-#': 'Churchgate passenger #',
   'person.mumbai-central-#': 'Mumbai Central passenger #',
@@ -71,7 +68,6 @@ export const text = {
   'read.boards.expected': 'Dekhiye',
   'noun.boards.expected': 'announcement|announcements',
 
-  // Claims.
   'claim.whole-cp-answered': 'CP, bina partition: reads jinka jawab mila',
   'claim.whole-cp-behind': 'CP, bina partition: stale reads',
   'claim.whole-ap-answered': 'AP, bina partition: reads jinka jawab mila',

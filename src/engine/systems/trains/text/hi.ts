@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'स्टेशन के बोर्ड',
   summary:
     'एक केबल पर पाँच बोर्ड, हर एक का अपना replica, यानी डेटा की एक कॉपी। अगर network partition हो (नेटवर्क कटे), तो नॉर्थ या तो मना करेगा (CP), या पुरानी वैल्यू देगा: stale read (AP)। नया समय किसी भी mode में पता नहीं चलेगा।',
@@ -38,7 +37,6 @@ export const text = {
   'said.3': '“Partition यानी कोई मशीन बंद हो गई।”',
   'measured.3': 'नहीं: replica चालू हैं, पर एक-दूसरे तक पहुँच नहीं पाते। अब तक partition: {partition-time}।',
 
-  // Controls: choices, sliders, views and readings.
   'choice.cp.gloss': 'मना संभव',
   'choice.ap.gloss': 'जवाब ज़रूर',
   'choice.tunable.gloss': 'R, W चुनिए',
@@ -56,7 +54,6 @@ export const text = {
   'reading.lost-announcements.gloss':
     'घोषणा पक्की हुई, फिर उसे ऐसी घोषणा ने मिटा दिया जिसे उसका पता नहीं था।',
 
-  // Map: places, people, services, stages and calls.
   'person.announcer': 'अनाउंसर',
   'person.churchgate-#': 'चर्चगेट यात्री #',
   'person.mumbai-central-#': 'मुंबई सेंट्रल यात्री #',
@@ -68,7 +65,6 @@ export const text = {
   'read.boards.expected': 'देखिए',
   'noun.boards.expected': 'अनाउंसमेंट',
 
-  // Claims.
   'claim.whole-cp-answered': 'CP, बिना partition: read जिनका जवाब मिला',
   'claim.whole-cp-behind': 'CP, बिना partition: stale reads',
   'claim.whole-ap-answered': 'AP, बिना partition: read जिनका जवाब मिला',

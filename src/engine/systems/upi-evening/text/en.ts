@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI on a festival evening',
   summary:
     '240 customers pay each other. From 60 s on they pay ten times as often, and from 70 s to 100 s a network partition cuts one bank off. A simplified model, not affiliated with NPCI or any bank.',
@@ -34,7 +33,6 @@ export const text = {
   'measured.1':
     'Latency, p50: {payment-median}. Answered: {payment-availability}. The switch’s capacity is our setting.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'If a bank times out',
   'choice.default': 'Retry',
   'choice.default.gloss': 'as UPI does',
@@ -88,7 +86,6 @@ export const text = {
   'reading.other-banks-answered.gloss':
     'Payments between the Mumbai and Delhi banks since the partition began. They need nothing of the Bengaluru bank.',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',
   'service.switch.idle': 'One bank debits, another credits. The switch logs each step.',
   'place.switch-mumbai': 'Switch, Mumbai',
@@ -126,7 +123,6 @@ export const text = {
   'person.delhi-#': 'Delhi customer #',
   'person.bengaluru-#': 'Bengaluru customer #',
 
-  // Claims.
   'claim.whole-answered': 'No partition: payments that are answered in time',
   'claim.whole-median': 'No partition: p50 latency of a payment',
   'claim.cut-pending': 'A bank is cut off for 30 s: payments that go Pending',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI, tyohaar ki shaam',
   summary:
     '240 customers ek-doosre ko pay karte hain. 60 s se payments das guna ho jaate hain, aur 70 s se 100 s tak network partition ek bank ko alag kar deta hai. Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
@@ -36,7 +35,6 @@ export const text = {
   'measured.1':
     'Latency, p50: {payment-median}. Jawab mila: {payment-availability}. Switch ki capacity hamari setting hai.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'Agar bank timeout ho',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI ki tarah',
@@ -90,7 +88,6 @@ export const text = {
   'reading.other-banks-answered.gloss':
     'Partition shuru hone ke baad Mumbai aur Delhi ke banks ke beech ke payments. Inhein Bengaluru ke bank ki zaroorat nahi.',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',
   'service.switch.idle': 'Ek bank debit karta hai, doosra credit. Switch har step darj karta hai.',
   'place.switch-mumbai': 'Switch, Mumbai',
@@ -128,7 +125,6 @@ export const text = {
   'person.delhi-#': 'Delhi customer #',
   'person.bengaluru-#': 'Bengaluru customer #',
 
-  // Claims.
   'claim.whole-answered': 'Bina partition: payments jinka jawab time par aaya',
   'claim.whole-median': 'Bina partition: payment ki p50 latency',
   'claim.cut-pending': 'Ek bank 30 s ke liye kata hua: payments jo Pending hue',

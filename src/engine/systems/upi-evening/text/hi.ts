@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI, त्योहार की शाम',
   summary:
     '240 ग्राहक एक-दूसरे को पेमेंट करते हैं। 60 सेकंड से पेमेंट दस गुना हो जाते हैं, और 70 से 100 सेकंड तक network partition एक बैंक को अलग कर देता है। यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
@@ -33,7 +32,6 @@ export const text = {
   'measured.1':
     'Latency, p50: {payment-median}। जवाब मिला: {payment-availability}। स्विच की क्षमता हमारी सेटिंग है।',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'अगर बैंक timeout हो',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI की तरह',
@@ -87,7 +85,6 @@ export const text = {
   'reading.other-banks-answered.gloss':
     'Partition शुरू होने के बाद मुंबई और दिल्ली के बैंकों के बीच के पेमेंट। इन्हें बेंगलुरु के बैंक की ज़रूरत नहीं।',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'स्विच',
   'service.switch.idle': 'एक बैंक डेबिट करता है, दूसरा क्रेडिट। बीच का हिसाब स्विच रखता है।',
   'place.switch-mumbai': 'स्विच, मुंबई',
@@ -125,7 +122,6 @@ export const text = {
   'person.delhi-#': 'दिल्ली ग्राहक #',
   'person.bengaluru-#': 'बेंगलुरु ग्राहक #',
 
-  // Claims.
   'claim.whole-answered': 'बिना partition: पेमेंट जिनका जवाब समय पर आया',
   'claim.whole-median': 'बिना partition: पेमेंट की p50 latency',
   'claim.cut-pending': 'एक बैंक 30 सेकंड के लिए कटा हुआ: पेमेंट जो पेंडिंग हुए',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI: why Pending?',
   summary:
     'Meera’s bank debits, Divya’s bank credits, and the switch between them logs each step. After a timeout this model never guesses the outcome; NPCI does report some merchant payments as deemed accepted. Three replicas and a Raft majority for each service are our choice. A simplified model, not affiliated with NPCI or any bank.',
@@ -40,7 +39,6 @@ export const text = {
   'measured.2':
     'UPI debits, then credits, and reverses on failure; 2PC is here to compare. In this model a Raft majority confirms each step: our choice, not a fact about UPI.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'If a bank times out',
   'choice.default': 'Retry',
   'choice.default.gloss': 'as UPI does',
@@ -91,7 +89,6 @@ export const text = {
   'reading.pending-then-reversed': 'Pending, then reversed or never debited',
   'reading.refused-by-breaker': 'Refused by a circuit breaker',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',
   'service.switch.idle': 'One bank debits, another credits. The switch logs each step.',
   'place.switch-mumbai': 'Switch, Mumbai',
@@ -126,7 +123,6 @@ export const text = {
   'call.refund': 'refund',
   'call.cancel': 'cancel credit',
 
-  // Claims.
   'claim.successor-frees':
     '2PC, the coordinator’s leader crashes once both banks are prepared: the money is held for',
   'claim.alone-holds': 'The same with an unreplicated coordinator, back after 20 s',

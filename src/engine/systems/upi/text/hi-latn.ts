@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI: Pending kyun?',
   summary:
     'Meera ka bank debit karta hai, Divya ka bank credit, aur beech ka switch har step darj karta hai. Timeout ho, yaani jawab time par na aaye, toh yeh model nateeje ka andaaza nahi lagata; asal mein NPCI kuch merchant payments ko “deemed accepted” ginta hai. Har service ke teen replicas aur Raft ki majority hamari choice hain. Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
@@ -41,7 +40,6 @@ export const text = {
   'measured.2':
     'UPI mein pehle debit hota hai, phir credit, aur fail hone par reversal; 2PC yahan compare karne ke liye hai. Is model mein har step Raft ki majority confirm karti hai: yeh hamari choice hai, UPI ka fact nahi.',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'Agar bank timeout ho',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI ki tarah',
@@ -92,7 +90,6 @@ export const text = {
   'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
   'reading.refused-by-breaker': 'Circuit breaker ne mana kiya',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',
   'service.switch.idle': 'Ek bank debit karta hai, doosra credit. Switch har step darj karta hai.',
   'place.switch-mumbai': 'Switch, Mumbai',
@@ -127,7 +124,6 @@ export const text = {
   'call.refund': 'refund',
   'call.cancel': 'credit cancel',
 
-  // Claims.
   'claim.successor-frees':
     '2PC, dono banks ke prepare karte hi coordinator ka leader crash: paise kitni der hold par rahe',
   'claim.alone-holds': 'Wahi crash, agar coordinator ek hi machine par ho aur 20 s baad laute',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'UPI: पेंडिंग क्यों?',
   summary:
     'मीरा का बैंक पैसे काटता है (डेबिट), दिव्या का बैंक जमा करता है (क्रेडिट), और बीच का स्विच हर क़दम दर्ज करता है। Timeout हो, यानी जवाब समय पर न आए, तो यह मॉडल नतीजे का अंदाज़ा नहीं लगाता; असल में NPCI कुछ मर्चेंट पेमेंट को “deemed accepted” गिनता है। हर सर्विस के तीन replica और Raft की majority हमने चुने हैं। यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
@@ -39,7 +38,6 @@ export const text = {
   'measured.2':
     'UPI में पहले डेबिट होता है, फिर क्रेडिट, और फ़ेल होने पर reversal; 2PC यहाँ तुलना के लिए है। इस मॉडल में हर क़दम Raft की majority कन्फ़र्म करती है: यह हमने चुना है, UPI का तथ्य नहीं।',
 
-  // Controls: choices, sliders, views and readings.
   choices: 'अगर बैंक timeout हो',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI की तरह',
@@ -90,7 +88,6 @@ export const text = {
   'reading.pending-then-reversed': 'पेंडिंग, फिर लौट आए या पैसे कटे ही नहीं',
   'reading.refused-by-breaker': 'Circuit breaker ने मना किया',
 
-  // Map: places, people, services, stages and calls.
   'service.switch': 'स्विच',
   'service.switch.idle': 'एक बैंक डेबिट करता है, दूसरा क्रेडिट। बीच का हिसाब स्विच रखता है।',
   'place.switch-mumbai': 'स्विच, मुंबई',
@@ -125,7 +122,6 @@ export const text = {
   'call.refund': 'रिफ़ंड',
   'call.cancel': 'क्रेडिट रद्द',
 
-  // Claims.
   'claim.successor-frees':
     '2PC, दोनों बैंकों के prepare करते ही coordinator का leader क्रैश: पैसे कितनी देर रुके रहे',
   'claim.alone-holds': 'वही क्रैश, अगर coordinator एक ही मशीन पर हो और 20 सेकंड बाद लौटे',

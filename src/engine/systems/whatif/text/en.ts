@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'What if the network were faster?',
   about: '6G, satellites and no delay at all: what a faster network changes, and what not.',
   summary:
@@ -49,7 +48,6 @@ export const text = {
   'decision.cables-repaired': 'The cables work again',
   'decision.satellites-up': 'The satellite links work again',
 
-  // Controls: choices, sliders, views and readings.
   'slider.network': 'Delay',
   'slider.network.today': '4G',
   'slider.network.today.gloss': '20 ms to the phone, 20 to 25 ms between cities',
@@ -81,13 +79,11 @@ export const text = {
   'reading.violations': 'Violations',
   'reading.violations.gloss': 'Answers that no single order explains.',
 
-  // Map: places, people, services, stages and calls.
   'cable.mumbai-delhi-satellite': 'Mumbai-Delhi satellite link',
   'cable.mumbai-bengaluru-satellite': 'Mumbai-Bengaluru satellite link',
   'cable.delhi-bengaluru-satellite': 'Delhi-Bengaluru satellite link',
   'cut.cables-only': 'Delhi’s cables',
 
-  // Claims.
   'claim.today-cp-p50': '4G, CP, no partition: p50 latency of payments',
   'claim.today-ap-p50': '4G, AP, no partition: p50 latency of payments',
   'claim.radio-cp-p50': '6G, CP, no partition: p50 latency of payments',

@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'Agar network aur tez hota?',
   about: '6G, satellites aur zero delay: tez network se kya badalta hai, aur kya nahi.',
   summary:
@@ -52,7 +51,6 @@ export const text = {
   'decision.cables-repaired': 'Cables phir chalne lagti hain',
   'decision.satellites-up': 'Satellite links phir chalne lagte hain',
 
-  // Controls: choices, sliders, views and readings.
   'slider.network': 'Delay',
   'slider.network.today': '4G',
   'slider.network.today.gloss': 'Phone tak 20 ms, shehron ke beech 20 se 25 ms',
@@ -84,13 +82,11 @@ export const text = {
   'reading.violations': 'Violations',
   'reading.violations.gloss': 'Aise jawab jo kisi ek kram se mel nahi khaate.',
 
-  // Map: places, people, services, stages and calls.
   'cable.mumbai-delhi-satellite': 'Mumbai-Delhi satellite link',
   'cable.mumbai-bengaluru-satellite': 'Mumbai-Bengaluru satellite link',
   'cable.delhi-bengaluru-satellite': 'Delhi-Bengaluru satellite link',
   'cut.cables-only': 'Delhi ki cables',
 
-  // Claims.
   'claim.today-cp-p50': '4G, CP, bina partition: payments ki p50 latency',
   'claim.today-ap-p50': '4G, AP, bina partition: payments ki p50 latency',
   'claim.radio-cp-p50': '6G, CP, bina partition: payments ki p50 latency',

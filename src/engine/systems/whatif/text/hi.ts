@@ -1,5 +1,4 @@
 export const text = {
-  // Story: name, tries and endings.
   name: 'अगर नेटवर्क और तेज़ होता?',
   about: '6G, सैटेलाइट और ज़ीरो देरी: तेज़ नेटवर्क से क्या बदलता है, और क्या नहीं।',
   summary:
@@ -47,7 +46,6 @@ export const text = {
   'decision.cables-repaired': 'केबल फिर चलने लगती हैं',
   'decision.satellites-up': 'सैटेलाइट लिंक फिर चलने लगते हैं',
 
-  // Controls: choices, sliders, views and readings.
   'slider.network': 'देरी',
   'slider.network.today': '4G',
   'slider.network.today.gloss': 'फ़ोन तक 20 ms, शहरों के बीच 20 से 25 ms',
@@ -79,13 +77,11 @@ export const text = {
   'reading.violations': 'Violations',
   'reading.violations.gloss': 'ऐसे जवाब जो किसी एक क्रम से मेल नहीं खाते।',
 
-  // Map: places, people, services, stages and calls.
   'cable.mumbai-delhi-satellite': 'मुंबई-दिल्ली सैटेलाइट लिंक',
   'cable.mumbai-bengaluru-satellite': 'मुंबई-बेंगलुरु सैटेलाइट लिंक',
   'cable.delhi-bengaluru-satellite': 'दिल्ली-बेंगलुरु सैटेलाइट लिंक',
   'cut.cables-only': 'दिल्ली की केबल',
 
-  // Claims.
   'claim.today-cp-p50': '4G, CP, बिना partition: पेमेंट की p50 latency',
   'claim.today-ap-p50': '4G, AP, बिना partition: पेमेंट की p50 latency',
   'claim.radio-cp-p50': '6G, CP, बिना partition: पेमेंट की p50 latency',
