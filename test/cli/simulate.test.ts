@@ -41,6 +41,7 @@ test('--list prints the built-in scenarios', async () => {
     ['paytm', 90_000],
     ['whatif', 60_000],
     ['monsoon-2023', 180_000],
+    ['cassandra-india', 60_000],
   ]);
   const { stdout } = await command(['simulate', '--list']);
   expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([
@@ -55,6 +56,7 @@ test('--list prints the built-in scenarios', async () => {
     'paytm',
     'whatif',
     'monsoon-2023',
+    'cassandra-india',
     '',
   ]);
 });

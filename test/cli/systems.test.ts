@@ -22,7 +22,7 @@ test('prints each claim with its range, its measured value and whether it holds'
 test('rejects an unknown system, lists the valid ones and exits with 2', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   expect(stderr).toBe(
-    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, not "trams".\n',
+    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, cassandra-india, not "trams".\n',
   );
   expect(code).toBe(2);
 });

@@ -131,7 +131,7 @@ test('planted references that lead nowhere are found', async () => {
 });
 
 test('links keep the positions of the built-in scenarios', () => {
-  expect(BUILT_IN.slice(0, 11).map(({ name }) => name)).toEqual([
+  expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
     'mumbai',
     'mumbai-island-cut',
     'india',
@@ -143,6 +143,7 @@ test('links keep the positions of the built-in scenarios', () => {
     'paytm',
     'whatif',
     'monsoon-2023',
+    'cassandra-india',
   ]);
 });
 

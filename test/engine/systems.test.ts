@@ -27,6 +27,13 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],
+  'cassandra-india': [
+    'delhi-off-serial',
+    'two-racks-local-quorum',
+    'no-rival-serial',
+    'wallets-serial',
+    'wallets-local-serial',
+  ],
 };
 
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {

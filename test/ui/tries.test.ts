@@ -51,6 +51,10 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   'monsoon-2023 stay':
     /^These decisions gave Andheri 2[56]\d more answers .* lost \d{3} acknowledged writes\.$/,
   'monsoon-2023 forward': /^Andheri got (29|30)\d more answers .* no write is lost\.$/,
+  'cassandra-india quorum': /^A quorum is not a lock\. ₹700 was paid from ₹600, ₹[23]00 is left/,
+  'cassandra-india serial': /^One paid ₹300; the other found ₹300 and was declined\./,
+  'cassandra-india local-serial': /₹700 was paid from ₹600, and ₹[34]00 was never debited\.$/,
+  'cassandra-india levels': /of ₹450 paid, the newest balance misses ₹300\.$/,
 };
 
 function play({ scenario }: SystemRecord, one: Try, isHurried = false) {

@@ -1,4 +1,5 @@
 /** The built-in systems, each in a folder of its name. */
+import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { MERGING } from './merging/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
@@ -17,6 +18,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   PAYTM,
   WHATIF,
   MONSOON,
+  CASSANDRA_INDIA,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

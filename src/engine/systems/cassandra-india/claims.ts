@@ -1,0 +1,138 @@
+/** Who is answered at each level in each partition, how long a write takes, and which levels protect a balance. */
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import type { Intervention } from '../../scenario/types.ts';
+import { claimsOn } from '../system.ts';
+import type { Variant } from '../system.ts';
+import {
+  CUSTOMERS_PAY,
+  LOCAL_WALLETS,
+  RUPEES_AT_START,
+  STRATEGIES,
+  fibresOf,
+  writes,
+} from './scenario.ts';
+
+const median = { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' } as const;
+const answered = { measure: 'availability', unit: 'share' } as const;
+const inPartition = { ...answered, from: 'partition', to: 'heal' } as const;
+const PAYMENTS_FROM = 2000;
+
+export const READINGS = {
+  'mumbai-answered': { ...answered, site: 'mumbai' },
+  'delhi-answered': { ...answered, site: 'delhi' },
+  'all-answered': answered,
+  'delhi-in-partition': { ...inPartition, site: 'delhi' },
+  'south-in-partition': { ...inPartition, site: ['mumbai', 'bengaluru'] },
+  'write-p50': { ...median, to: ms(PAYMENTS_FROM) },
+  'payment-p50': { ...median, change: 'pay' },
+  'double-spends': { measure: 'breaches', invariant: 'no-double-spend', unit: 'count' },
+  violations: { measure: 'violations', unit: 'count' },
+  // A payment can be debited before its payer is told, or without that, so the difference can be negative.
+  'never-debited': {
+    op: 'max',
+    of: [
+      0,
+      {
+        op: 'minus',
+        of: [
+          { measure: 'amount', operation: 'write', outcome: 'ok' },
+          { op: 'minus', of: [RUPEES_AT_START, { measure: 'stored' }] },
+        ],
+      },
+    ],
+    unit: 'rupees',
+  },
+} as const satisfies Readings;
+
+export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
+
+/** Which of Mumbai and Delhi is answered in each of `PARTITIONS`. A level that is not listed answers both in all. */
+const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
+const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
+const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
+const ANSWERED: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  'local-quorum': TWO_OF_THREE,
+  'local-serial': TWO_OF_THREE,
+  quorum: FIVE_OF_NINE,
+  serial: FIVE_OF_NINE,
+  'each-quorum': [BOTH, BOTH, NEITHER, NEITHER, NEITHER],
+  all: [BOTH, NEITHER, NEITHER, NEITHER, NEITHER],
+};
+
+const cut = (name: string, at: number): Intervention => ({
+  kind: 'cut',
+  at: ms(at),
+  fibres: fibresOf(name),
+});
+
+/** A cell's run: the cut, and from 1 s after it one payment in Mumbai and then one in Delhi. */
+const cell = (partition: string): Variant => ({
+  timeline: [
+    ...(partition === 'joined' ? [] : [cut(partition, 200)]),
+    { ...writes('meera', 'pay', 100), at: ms(1200) },
+    { ...writes('kabir', 'pay', 50), at: ms(1500) },
+  ],
+});
+export const CELLS_MEASURED_AT = ms(2000);
+
+const fiveTimes = (kind: 'pay' | 'set', amount: number, from: number): Intervention[] =>
+  [0, 1, 2, 3, 4].map((n) => ({ ...writes('meera', kind, amount), at: ms(from + 250 * n) }));
+
+export const VARIANTS: Readonly<Record<string, Variant>> = {
+  ...Object.fromEntries(PARTITIONS.map((partition) => [partition, cell(partition)])),
+  'no-rival': { timeline: [...fiveTimes('set', 600, 500), ...fiveTimes('pay', 10, PAYMENTS_FROM)] },
+  wallets: { settings: CUSTOMERS_PAY },
+  'local-wallets': { settings: [...CUSTOMERS_PAY, ...LOCAL_WALLETS] },
+  'wallets-delhi-off': {
+    settings: CUSTOMERS_PAY,
+    timeline: [
+      cut('delhi-off', 10_000),
+      { kind: 'heal', at: ms(30_000), fibres: fibresOf('delhi-off') },
+    ],
+  },
+};
+
+const on = (variant: string, strategy: string) => claimsOn<typeof READINGS>({ variant, strategy });
+
+const CELLS = STRATEGIES.flatMap((level) =>
+  PARTITIONS.flatMap((partition, column) =>
+    (['mumbai', 'delhi'] as const).map((city) =>
+      on(partition, level)(
+        `${level}-${partition}-${city}`,
+        `${city}-answered`,
+        Number((ANSWERED[level]?.[column] ?? BOTH).includes(city)),
+        { at: CELLS_MEASURED_AT },
+      ),
+    ),
+  ),
+);
+
+const WRITTEN = { at: ms(PAYMENTS_FROM) };
+const PAID = { at: ms(3500) };
+
+export const CLAIMS = [
+  ...CELLS,
+
+  // 3 ms to the coordinator and back, and one round trip: none, 2.4 ms in the city, 42.4 to Delhi, 52.4 to Bengaluru.
+  on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
+  on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
+  on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),
+  on('no-rival', 'each-quorum')('each-quorum-write', 'write-p50', [52, 59], WRITTEN),
+  // Paxos takes four round trips.
+  on('no-rival', 'serial')('serial-payment', 'payment-p50', [165, 185], PAID),
+  on('no-rival', 'local-serial')('local-serial-payment', 'payment-p50', [11, 17], PAID),
+
+  on('wallets', 'quorum')('quorum-double-spends', 'double-spends', [5, 45]),
+  on('wallets', 'serial')('serial-double-spends', 'double-spends', 0),
+  on('wallets', 'serial')('serial-violations', 'violations', 0),
+  on('wallets', 'serial')('serial-answered', 'all-answered', [0.95, 1]),
+  on('wallets', 'local-serial')('local-serial-double-spends', 'double-spends', [3, 35]),
+  on('local-wallets', 'local-serial')('one-city-double-spends', 'double-spends', 0),
+
+  on('wallets-delhi-off', 'serial')('serial-cut-delhi', 'delhi-in-partition', 0),
+  on('wallets-delhi-off', 'serial')('serial-cut-south', 'south-in-partition', [0.93, 1]),
+  on('wallets-delhi-off', 'serial')('serial-cut-double-spends', 'double-spends', 0),
+  on('wallets-delhi-off', 'local-serial')('local-serial-cut-answered', 'all-answered', 1),
+  on('wallets-delhi-off', 'local-serial')('local-serial-cut-lost', 'never-debited', [5000, 8000]),
+];

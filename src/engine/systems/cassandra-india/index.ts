@@ -1,0 +1,15 @@
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
+import { CONTROLS } from './controls.ts';
+import { cassandraIndia } from './scenario.ts';
+import { STORY, STORY_READINGS } from './story.ts';
+
+export const CASSANDRA_INDIA: SystemRecord = {
+  scenario: cassandraIndia,
+  variants: VARIANTS,
+  readings: { ...READINGS, ...STORY_READINGS },
+  claims: CLAIMS,
+  preview: { variant: 'wallets-delhi-off', strategy: 'quorum' },
+  ...CONTROLS,
+  ...STORY,
+};
