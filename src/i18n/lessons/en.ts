@@ -227,6 +227,10 @@ export const en = {
     oneOrder: 'In which mode does one leader put all payments in order?',
     afterwards:
       'R + W > N cannot protect a balance: two payments can both read before either writes. Consensus, one agreed order as in CP, can.',
+    conditional:
+      'A conditional write needs no leader. At SERIAL, a majority agrees on each payment through Paxos. The same two taps again.',
+    isLock:
+      'A conditional write is a lock: one payment is Paid, the other declined. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',

@@ -239,6 +239,10 @@ export const hiLatn: LessonMessages = {
     oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
     afterwards:
       'R + W > N balance nahi bachata: do payments likhne se pehle wahi balance padh sakte hain. Isko consensus ya conditional write rokta hai.',
+    conditional:
+      'Conditional write ko leader nahi chahiye. SERIAL par majority har payment ko Paxos se tay karti hai. Ab wahi do taps phir se.',
+    isLock:
+      'Conditional write lock hai: ek payment hua, doosra decline. Keemat hai latency: Asha ko {asha.waitedMs} lage, Ravi ko {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: band ya kata?',

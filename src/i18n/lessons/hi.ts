@@ -216,6 +216,10 @@ export const hi: LessonMessages = {
     oneOrder: 'किस mode में एक leader सारे पेमेंट को क़तार में लगाता है?',
     afterwards:
       'R + W > N बैलेंस नहीं बचाता: दो पेमेंट लिखने से पहले वही बैलेंस पढ़ सकते हैं। इसे consensus या conditional write रोकता है।',
+    conditional:
+      'Conditional write को leader नहीं चाहिए। SERIAL पर majority हर पेमेंट को Paxos से तय करती है। अब वही दो टैप फिर से।',
+    isLock:
+      'Conditional write lock है: एक पेमेंट हुआ, दूसरा decline। क़ीमत है latency: आशा को {asha.waitedMs} लगे, रवि को {ravi.waitedMs}।',
   },
   down: {
     title: 'Failure detection: बंद या कटा?',

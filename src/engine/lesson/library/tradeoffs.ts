@@ -133,6 +133,14 @@ export const quorum: Lesson = {
   ],
 };
 
+const AT_ONCE = [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))];
+
+/** The loser has to try again, which can take longer than the phones' usual deadline. */
+const SERIAL = [
+  ...['read', 'write'].map((field) => ({ path: `services.main.${field}`, value: 'SERIAL' })),
+  ...['asha', 'ravi'].map((id) => ({ path: `clients.${id}.deadline`, value: ms(2000) })),
+];
+
 export const lock: Lesson = {
   version: 1,
   id: 'lock',
@@ -154,7 +162,7 @@ export const lock: Lesson = {
       say: 'sameInstant',
       again: true,
       gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))],
+      acts: AT_ONCE,
       plays: ms(400),
       figure: { kind: 'quorums', say: 'atOnce' },
       bet: {
@@ -179,5 +187,24 @@ export const lock: Lesson = {
       exercise: { goal: [['paid', 'is', 1], LINEARIZABLE], may: ['rule'], hint: 'oneOrder' },
     },
     { say: 'afterwards' },
+    {
+      say: 'conditional',
+      again: true,
+      run: { mode: 'tunable', settings: SERIAL },
+      gate: 'hand',
+      acts: AT_ONCE,
+      plays: ms(2000),
+    },
+    {
+      say: 'isLock',
+      holds: [
+        ['paid', 'is', 1],
+        ['asha.says', 'in', ['ok', 'declined']],
+        ['ravi.says', 'in', ['ok', 'declined']],
+        ['asha.waitedMs', '>=', 1],
+        ['ravi.waitedMs', '>=', 1],
+        LINEARIZABLE,
+      ],
+    },
   ],
 };
