@@ -301,3 +301,18 @@ describe('a run with custom quorums', () => {
     );
   });
 });
+
+it('a preset sets the levels and the deadline, and says what it guarantees', async () => {
+  const house = await renderApp({ free: true });
+  const dialog = within(await openTunable(house));
+  const feeds = dialog.getByRole('button', { name: 'Feeds', pressed: false });
+  expect(feeds).toHaveAccessibleDescription(/^R 1, W 2, .*The quorums do not overlap/);
+  fireEvent.click(feeds);
+  house.settle();
+  expect(feeds).toHaveAttribute('aria-pressed', 'true');
+  expect(settingsOf(house)).toMatchObject({
+    'services.main.read': 1,
+    'services.main.write': 2,
+    'clients.asha.deadline': 500_000,
+  });
+});

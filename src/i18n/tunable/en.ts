@@ -12,6 +12,29 @@ export const en = {
     `The mode now is ${p.rule}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
   locked:
     'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
+  presetsTitle: 'Presets for five replicas',
+  presets: {
+    profiles: {
+      name: 'Profiles',
+      guarantee:
+        'A read sees the latest acknowledged write, if clocks agree. Often recommended for payments, and not safe for them: two can start from the same balance.',
+    },
+    feeds: {
+      name: 'Feeds',
+      guarantee:
+        'An acknowledged write is on two replicas. The quorums do not overlap, so a read can be stale.',
+    },
+    logs: {
+      name: 'Logs',
+      guarantee:
+        'Any replica answers alone, even in a partition. Reads can be stale, and writes can be lost.',
+    },
+    payments: {
+      name: 'Payments',
+      guarantee:
+        'Linearizable: no two payments start from the same balance. It is the slowest, and a minority refuses.',
+    },
+  },
   boxes: 'The replicas',
   box: {
     both: 'in both quorums: the overlap',

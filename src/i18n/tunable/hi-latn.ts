@@ -13,6 +13,29 @@ export const hiLatn: TunableMessages = {
     `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
   locked:
     'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
+  presetsTitle: 'Paanch replicas ke liye presets',
+  presets: {
+    profiles: {
+      name: 'Profiles',
+      guarantee:
+        'Agar ghadiyan milti hon, to read ko sabse naya acknowledged write milta hai. Payments ke liye aksar iski salah di jaati hai, par yeh safe nahi: do payments ek hi balance se shuru ho sakte hain.',
+    },
+    feeds: {
+      name: 'Feeds',
+      guarantee:
+        'Acknowledged write do replicas par hota hai. Quorums overlap nahi karte, isliye stale read ho sakta hai.',
+    },
+    logs: {
+      name: 'Logs',
+      guarantee:
+        'Koi bhi replica akele jawab deta hai, partition mein bhi. Stale read ho sakta hai, aur writes kho sakte hain.',
+    },
+    payments: {
+      name: 'Payments',
+      guarantee:
+        'Linearizable: do payments kabhi ek hi balance se shuru nahi hote. Yeh sabse dheema hai, aur minority mana karti hai.',
+    },
+  },
   boxes: 'Replicas',
   box: {
     both: 'dono quorums mein: overlap',

@@ -10,6 +10,29 @@ export const hi: TunableMessages = {
   notOn: (p) =>
     `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
   locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
+  presetsTitle: 'पाँच replica के लिए preset',
+  presets: {
+    profiles: {
+      name: 'प्रोफ़ाइल',
+      guarantee:
+        'अगर घड़ियाँ मिलती हों, तो read को सबसे नया acknowledged write मिलता है। पेमेंट के लिए अक्सर इसकी सलाह दी जाती है, पर यह सुरक्षित नहीं: दो पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
+    },
+    feeds: {
+      name: 'फ़ीड',
+      guarantee:
+        'Acknowledged write दो replica पर होता है। Quorum overlap नहीं करते, इसलिए stale read हो सकता है।',
+    },
+    logs: {
+      name: 'लॉग',
+      guarantee:
+        'कोई भी replica अकेले जवाब देता है, partition में भी। Stale read हो सकता है, और write खो सकते हैं।',
+    },
+    payments: {
+      name: 'पेमेंट',
+      guarantee:
+        'Linearizable: दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। यह सबसे धीमा है, और minority मना करती है।',
+    },
+  },
   boxes: 'सारे replica',
   box: {
     both: 'दोनों quorum में: overlap',

@@ -14,6 +14,7 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { QuorumReplicaTiles, ReplicationFactorControl } from './replicas.tsx';
 import { LevelControl } from './level.tsx';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from './pinned.ts';
+import { QuorumPresets } from './presets.tsx';
 import { cutText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
 import { AdvancedQuorumSettings } from './advanced-settings.tsx';
 import { useTuner } from './use-tunable.ts';
@@ -65,6 +66,7 @@ function Tunable() {
         ) : (
           <CounterexampleLink shares={agreement.shared > 0} />
         )}
+        <QuorumPresets tuner={tuner} />
         <WhileCut agreement={agreement} />
         <AdvancedSettings tuner={tuner} />
       </div>

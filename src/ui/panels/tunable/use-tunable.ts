@@ -1,6 +1,8 @@
 /** The quorum panel's model and its setters. Each setter replays the run with the same interventions. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { presetChanges } from '../../../store/run/presets.ts';
+import type { QuorumPreset } from '../../../store/run/presets.ts';
 import {
   changeOf,
   levelChanges,
@@ -20,6 +22,7 @@ export interface Tuner {
   /** Sets the replication factor N. */
   readonly keep: (count: number) => void;
   readonly wait: (field: 'deadline' | 'retries', value: number) => void;
+  readonly applyPreset: (preset: QuorumPreset) => void;
   readonly reset: () => void;
 }
 
@@ -37,6 +40,7 @@ export function useTuner(): Tuner | null {
         setLevel: (field, level) => actions.tune(levelChanges(tunable, field, level), tunable.rule),
         keep: (count) => actions.tune(replicaCountChanges(tunable, count), tunable.rule),
         wait: (field, value) => actions.tune(clientTimeoutChanges(tunable, field, value)),
+        applyPreset: (preset) => actions.tune(presetChanges(tunable, preset), tunable.rule),
         reset: () => actions.tune(resetOf(tunable)),
       }
     );

@@ -1,0 +1,46 @@
+/** Tunable's presets for five replicas: the levels and the phones' deadline for four kinds of data. */
+import type { Micros } from '../../engine/index.ts';
+import type { SettingChange } from '../state/state.ts';
+import { changeOf, clientTimeoutChanges } from './tunable.ts';
+import type { ModeValues, Tunable } from './tunable.ts';
+import { modeFieldPath } from './tuning.ts';
+
+const REPLICAS = 5;
+
+export interface QuorumPreset extends Pick<ModeValues, 'read' | 'write'> {
+  readonly id: 'profiles' | 'feeds' | 'logs' | 'payments';
+  readonly deadline: Micros;
+}
+
+const PRESETS: readonly QuorumPreset[] = [
+  { id: 'profiles', read: 3, write: 3, deadline: 2_000_000 },
+  { id: 'feeds', read: 1, write: 2, deadline: 500_000 },
+  { id: 'logs', read: 1, write: 1, deadline: 100_000 },
+  // As long as a proposer keeps trying.
+  { id: 'payments', read: 'SERIAL', write: 'SERIAL', deadline: 2_000_000 },
+];
+
+/** None if the service cannot have five replicas of a key; `payments` only if it can run Paxos. */
+export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
+  if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];
+  return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));
+}
+
+export const presetChanges = (tunable: Tunable, preset: QuorumPreset): SettingChange[] => [
+  { path: modeFieldPath(tunable.service, 'dynamo.n'), value: REPLICAS },
+  changeOf(tunable, 'read', preset.read),
+  changeOf(tunable, 'write', preset.write),
+  changeOf(tunable, 'quorum', 'strict'),
+  ...clientTimeoutChanges(tunable, 'deadline', preset.deadline),
+];
+
+export const isPresetInForce = (
+  { mode, rule, values, agreement, patience }: Tunable,
+  { read, write, deadline }: QuorumPreset,
+): boolean =>
+  mode === rule &&
+  agreement.kept.count === REPLICAS &&
+  values.read === read &&
+  values.write === write &&
+  values.quorum === 'strict' &&
+  (patience.clients.length === 0 || patience.deadline === deadline);

@@ -1,0 +1,39 @@
+import { useId } from 'react';
+import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
+import type { Tuner } from './use-tunable.ts';
+import { useTunableWords } from './words.ts';
+
+/** A button for each preset, beside what it guarantees. */
+export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
+  const text = useTunableWords();
+  const id = useId();
+  const presets = presetsFor(tuner.tunable);
+  if (presets.length === 0) return null;
+  return (
+    <>
+      <h3>{text.presetsTitle}</h3>
+      <ul className="quorum-presets">
+        {presets.map((preset) => (
+          <li key={preset.id}>
+            <button
+              type="button"
+              className="toggle"
+              aria-pressed={isPresetInForce(tuner.tunable, preset)}
+              aria-describedby={`${id}-${preset.id}`}
+              onClick={() => tuner.applyPreset(preset)}
+            >
+              {text.presets[preset.id].name}
+            </button>
+            <span id={`${id}-${preset.id}`}>
+              <b>
+                {preset.read === 'SERIAL' ? preset.read : `R ${preset.read}, W ${preset.write}`},{' '}
+                {text.atMost({ time: preset.deadline })}.
+              </b>{' '}
+              {text.presets[preset.id].guarantee}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
