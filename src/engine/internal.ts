@@ -48,6 +48,7 @@ export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
 export { KINDS } from './datatypes/index.ts';
 export { isSerial } from './validation/level.ts';
+export { modeAt } from './scenario/presets.ts';
 export { allowsSerial, serialLevelIn } from './scenario/serial.ts';
 export { SERIAL_PROFILE } from './swarm/dynamo/bugs.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';

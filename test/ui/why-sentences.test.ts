@@ -12,7 +12,18 @@ import { captionText } from '../../src/ui/text/caption-text.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { whyText } from '../../src/ui/panels/operations/operations.tsx';
 import { en } from '../../src/i18n/en.ts';
-import { EN, HI, HI_LATN, check, ISLAND, ms, pay, runOf, simulated } from './runs.ts';
+import {
+  EN,
+  HI,
+  HI_LATN,
+  check,
+  ISLAND,
+  ms,
+  pay,
+  runOf,
+  simulated,
+  violationProofs,
+} from './runs.ts';
 import type { ProofCatalogues } from './runs.ts';
 
 const explanationOf = ({ words, says }: ProofCatalogues, one: OperationRecord, host: string) =>
@@ -190,3 +201,24 @@ test('the free-play caption reports crashes, pauses, blocks and storms, and whet
   expect(said('cp', [cut])).toContain('The south has no majority');
   expect(said('cp', [cut, ...three.slice(0, 2)])).toBe(en.free.cpNobody);
 });
+
+test.each([
+  ['local-serial', [], /^LOCAL_SERIAL, not a partition: each region runs its own Paxos/],
+  ['quorum', [], /^(A race|Replication lag), not a partition/],
+  [
+    'local-serial',
+    [{ kind: 'switch', at: ms(500), service: 'main', mode: 'ap' }],
+    /^(A race|Replication lag), not a partition/,
+  ],
+] as const)(
+  'names the cause of a double spend from two cities at %s after %j',
+  (level, first, cause) => {
+    const run = runOf({
+      scenario: 'cassandra-india',
+      mode: 'tunable',
+      settings: [{ path: 'strategy', value: level }],
+      interventions: [...first, pay(ms(1000), 'meera', 400), pay(ms(1000), 'kabir', 300)],
+    });
+    expect(violationProofs(simulated(run, ms(2000)))[0]!.cause).toMatch(cause);
+  },
+);

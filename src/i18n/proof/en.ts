@@ -178,6 +178,8 @@ const written = (it: ValueNounsEn) => ({
       `A network partition separated the replicas that knew of ${it.whose(p)} from the replica that answered ${p.reader}.`,
     lag: (p: MissedWriteParams & { place: string }) =>
       `Replication lag, not a partition: the message about ${it.whose(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
+    localSerial: (p: MissedWriteParams) =>
+      `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${it.whose(p)}. SERIAL would have.`,
     raced: (p: MissedWriteParams) =>
       `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${it.whose(p)}.`,
     /** Fallback when the missed write cannot be identified. */

@@ -121,6 +121,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
         `जिन replica को ${it.whose(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
       lag: (p) =>
         `वजह partition नहीं, replication lag है: ${it.whose(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+      localSerial: (p) =>
+        `वजह partition नहीं, LOCAL_SERIAL है: हर region अपना अलग Paxos चलाता है। ${p.reader} को जवाब देने वाले region ने दूसरे से पूछा ही नहीं, इसलिए उसे ${it.whose(p)} की ख़बर नहीं थी। SERIAL में ऐसा नहीं होता।`,
       raced: (p) =>
         `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
       late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',

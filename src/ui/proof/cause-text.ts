@@ -1,5 +1,11 @@
 /** Explains why a client missed a write, using only the cause that the engine recorded. */
-import type { FoundViolation, NamedCut, OperationRecord } from '../../engine/index.ts';
+import type {
+  FoundViolation,
+  Intervention,
+  NamedCut,
+  OperationRecord,
+} from '../../engine/index.ts';
+import { modeAt, serialLevelIn } from '../../engine/internal.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { fibreName, placeName } from '../../i18n/names.ts';
 import { clientName } from '../text/evidence.ts';
@@ -38,10 +44,29 @@ const missParams = (evidence: EvidenceContext, { write, reader }: Miss) => ({
   reader: clientName(evidence, reader),
 });
 
+/** True if both operations ran at LOCAL_SERIAL, with coordinators in different regions. */
+function isSeparatePaxos(
+  { scenario }: EvidenceContext,
+  { write, reader }: Miss,
+  interventions: readonly Intervention[],
+): boolean {
+  const service = scenario.services[reader.service];
+  if (!service) return false;
+  const isLocalSerial = ({ invokedAt }: OperationRecord) =>
+    serialLevelIn(service, modeAt(scenario, interventions, reader.service, invokedAt)) ===
+    'LOCAL_SERIAL';
+  const regionOf = ({ replica }: OperationRecord) => {
+    const host = scenario.hosts.find(({ id }) => id === service.hosts[replica]);
+    return scenario.sites.find(({ id }) => id === host?.site)?.region;
+  };
+  return [write, reader].every(isLocalSerial) && regionOf(write) !== regionOf(reader);
+}
+
 export function causeText(
   text: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
+  interventions: readonly Intervention[] = [],
 ): string {
   const { cause: words } = text;
   const { cause } = violation;
@@ -51,6 +76,8 @@ export function causeText(
   const { host } = missed;
   const params = missParams(evidence, missed);
   if (cause.kind === 'cut') return cutText(text, evidence, violation, { ...missed, ...params });
+  if (cause.kind === 'lag' && isSeparatePaxos(evidence, missed, interventions))
+    return words.localSerial(params);
   if (host === null) return words.raced(params);
   const at = { ...params, place: placeName(evidence.words, host) };
   if (cause.lease) return words.lease(at);

@@ -49,7 +49,7 @@ export function runProof(
     detail: isCrowded ? detail : null,
     operations,
     must: contradiction && mustText(text, evidence, operations, contradiction),
-    cause: causeText(text, evidence, violation),
+    cause: causeText(text, evidence, violation, interventions),
     fine: validReplyText(text, evidence, simplified),
     picture: runPicture({
       says: text,

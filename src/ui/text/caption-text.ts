@@ -242,11 +242,13 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   // Ignore violations from before a mode switch; they belong to the previous mode.
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
+  const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
   // At SERIAL only an injected bug causes violations.
-  if (serialLevelIn(mainService(state.scenario), currentMode(state)) === 'SERIAL') return null;
+  if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
   if (!violations.findLast(isOfLag)) return null;
+  if (serial) return free.localSerial;
   const { writes, reads, standIns } = levelsInForce(state.scenario, currentMode(state));
   const overlap = !standIns && writes.where === 'anywhere' && writes.need + reads.need > writes.of;
   const raced = overlap && violations.findLast((one) => isOfLag(one) && one.kind === 'fork');

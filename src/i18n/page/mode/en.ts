@@ -13,6 +13,8 @@ export const en = {
     act: 'Cut a cable, or let someone pay.',
     cutOne: 'Drag across cables to partition the network.',
     lag: 'No partition, yet new violations: replication lags, so a replica answers from an old value.',
+    localSerial:
+      'No partition, yet new violations: at LOCAL_SERIAL each region runs its own Paxos.',
     race: 'No partition, yet new violations: a quorum is not a lock, so two writes start from the same value.',
     outOfAction: (p: {
       names: string;

@@ -16,6 +16,8 @@ export const hiLatn: ModeMessages = {
     act: 'Ek cable kaatiye, ya kisi ka payment kijiye.',
     cutOne: 'Partition ke liye cables ke aar-paar line kheenchiye.',
     lag: 'Partition nahi, phir bhi naye violations: replication lag ke kaaran replica purani value se jawab deta hai.',
+    localSerial:
+      'Partition nahi, phir bhi naye violations: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
     race: 'Partition nahi, phir bhi naye violations: quorum koi lock nahi hai, isliye do writes ek hi value se shuru hote hain.',
     outOfAction: (p) =>
       `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.of} mein se ${p.works}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,

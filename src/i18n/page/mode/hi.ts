@@ -16,6 +16,8 @@ export const hi: ModeMessages = {
     act: 'एक केबल काटिए, या किसी का पेमेंट कीजिए।',
     cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
     lag: 'Partition नहीं, फिर भी नए violations: replication lag के कारण replica पुरानी वैल्यू से जवाब देता है।',
+    localSerial:
+      'Partition नहीं, फिर भी नए violations: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
     race: 'Partition नहीं, फिर भी नए violations: quorum कोई lock नहीं है, इसलिए दो write एक ही वैल्यू से शुरू होते हैं।',
     outOfAction: (p) =>
       `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.of} में से ${p.works}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,

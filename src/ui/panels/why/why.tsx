@@ -241,7 +241,7 @@ function whoLostText(
 
 /** Lists the run's violations, up to MOST_LISTED. Clicking one shows its proof. */
 function ViolationList({
-  told: { says: strings, all: evidence, violations },
+  told: { says: strings, all: evidence, violations, acts },
   shown,
   choose,
 }: {
@@ -264,7 +264,7 @@ function ViolationList({
             >
               <b>{runHeadline(evidence, violation)}</b>
               <small>
-                {strings.at({ at: violation.time })} {causeText(strings, evidence, violation)}
+                {strings.at({ at: violation.time })} {causeText(strings, evidence, violation, acts)}
               </small>
             </button>
           </li>
