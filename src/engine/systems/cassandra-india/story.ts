@@ -34,7 +34,7 @@ const bothPay = (id: string, slowFor: number, captions: TryStep[], ending: Endin
     step(20, writes('meera', 'pay', 400)),
     step(20, writes('kabir', 'pay', 300)),
     ...captions,
-    step(slowFor, speed(2)),
+    step(slowFor, speed(1)),
   ],
   endings: [ending],
 });
@@ -56,11 +56,11 @@ export const STORY: Story = {
     }),
     bothPay(
       'serial',
-      700,
+      400,
       [
         step(25, null, 'try.serial.1'),
         step(68, null, 'try.serial.2'),
-        step(240, null, 'try.serial.3'),
+        step(215, null, 'try.serial.3'),
       ],
       { if: [['declined', 'is', 1]], say: 'end.serial' },
     ),
