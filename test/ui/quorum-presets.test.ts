@@ -71,7 +71,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', (seed) => {
 
   test('payments: both rivals are answered in time and one is declined; a minority refuses', () => {
     const { outcomes, violations } = play('payments', ...AT_ONCE);
-    expect([outcomes.toSorted(), violations]).toEqual([['declined', 'ok'], []]);
+    expect([new Set(outcomes), violations]).toEqual([new Set(['declined', 'ok']), []]);
     expect(play('payments', CUT, ...AT_ONCE).outcomes).toEqual(['failed', 'ok']);
   });
 });

@@ -60,7 +60,7 @@ export const STORY: Story = {
       [
         step(25, null, 'try.serial.1'),
         step(68, null, 'try.serial.2'),
-        step(215, null, 'try.serial.3'),
+        step(225, null, 'try.serial.3'),
       ],
       { if: [['declined', 'is', 1]], say: 'end.serial' },
     ),

@@ -2,6 +2,7 @@ import { useId } from 'react';
 import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
 import type { Tuner } from './use-tunable.ts';
 import { useTunableWords } from './words.ts';
+import '../../base/panel/inside.css';
 
 /** A button for each preset, beside what it guarantees. */
 export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
