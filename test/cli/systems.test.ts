@@ -22,7 +22,7 @@ test('prints each of a case study’s claims with its expected range and measure
 test('rejects an unknown case study and lists the valid ones', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   expect(stderr).toBe(
-    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, not "trams".\n',
+    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, cassandra-india, not "trams".\n',
   );
   expect(code).toBe(2);
 });

@@ -8,7 +8,7 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 
-const LEVELS: readonly ConsistencyLevelName[] = [
+const LEVELS = [
   'ONE',
   'TWO',
   'THREE',
@@ -17,7 +17,7 @@ const LEVELS: readonly ConsistencyLevelName[] = [
   'LOCAL_ONE',
   'LOCAL_QUORUM',
   'EACH_QUORUM',
-];
+] as const;
 
 /** Builds `centres` fully meshed datacentres, each with `machines` hosts and `copies` replicas of the key. */
 function scenarioOf(
@@ -76,7 +76,7 @@ function scenarioOf(
 
 /** Reference model: true if `level` can be met by a client that reaches `reached` of `centres` datacentres. */
 function isAvailable(
-  level: ConsistencyLevelName,
+  level: (typeof LEVELS)[number],
   centres: number,
   reached: number,
   copies: number,

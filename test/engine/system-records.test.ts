@@ -137,7 +137,7 @@ test('the reference check detects deliberately dangling references', async () =>
 });
 
 test('the built-in scenarios keep the indices that shared links refer to', () => {
-  expect(BUILT_IN.slice(0, 11).map(({ name }) => name)).toEqual([
+  expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
     'mumbai',
     'mumbai-island-cut',
     'india',
@@ -149,6 +149,7 @@ test('the built-in scenarios keep the indices that shared links refer to', () =>
     'paytm',
     'whatif',
     'monsoon-2023',
+    'cassandra-india',
   ]);
 });
 

@@ -33,7 +33,7 @@ const LEVELS = [
 
 /** The oracle: true if the replicas that answered satisfy the level's documented definition. */
 function isEnough(
-  level: ConsistencyLevel,
+  level: (typeof LEVELS)[number] | number,
   regions: readonly string[],
   answered: readonly number[],
 ): boolean {

@@ -238,7 +238,7 @@ function whoLostText(
 }
 
 function ViolationList({
-  told: { says: strings, all: evidence, violations },
+  told: { says: strings, all: evidence, violations, acts },
   shown,
   choose,
 }: {
@@ -261,7 +261,7 @@ function ViolationList({
             >
               <b>{runHeadline(evidence, violation)}</b>
               <small>
-                {strings.at({ at: violation.time })} {causeText(strings, evidence, violation)}
+                {strings.at({ at: violation.time })} {causeText(strings, evidence, violation, acts)}
               </small>
             </button>
           </li>
