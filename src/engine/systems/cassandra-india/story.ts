@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
-import type { Action, Ending, Story, Try, TryStep } from '../story.ts';
+import type { Action, Ending, SystemStory, Try, TryStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { fibresOf, writes } from './scenario.ts';
 
@@ -48,7 +48,7 @@ const payAt = (after: number, name: string): TryStep[] => [
   step(after + 800, writes('kabir', 'pay', 50), `try.levels.${name}`),
 ];
 
-export const STORY: Story = {
+export const STORY: SystemStory = {
   tries: [
     bothPay('quorum', 220, [step(30, null, 'try.quorum.1'), step(125, null, 'try.quorum.2')], {
       if: DOUBLE_SPENT,

@@ -34,7 +34,7 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
         </caption>
         <thead>
           <tr>
-            <td>&nbsp;</td>
+            <td>{'\u00a0'}</td>
             {columns.map((name, column) => (
               <th key={column} scope="col">
                 {name}
