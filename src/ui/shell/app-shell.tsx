@@ -238,7 +238,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
         </>
       )}
       <Toast />
-      {lesson ? <lesson.Bar /> : <Bar />}
+      {lesson ? <lesson.LessonBar /> : <Bar />}
       {/* The prerendered page puts its four static maps last, so that on a slow connection the text appears first without layout shift. */}
       {still === true && place}
     </main>

@@ -4,7 +4,7 @@ import type { Key, Micros, OperationId, ReplicaId, Value, VersionId } from '../.
 import type { ReplicaInspection } from '../record.ts';
 import { compareBallots } from './paxos/ballot.ts';
 import type { Ballot } from './paxos/ballot.ts';
-import type { PaxosState, Round } from './paxos/types.ts';
+import type { PaxosState, PaxosRound } from './paxos/types.ts';
 import { isOwner } from './store.ts';
 import type { DynamoState } from './types.ts';
 
@@ -30,7 +30,7 @@ export interface InspectedAcceptor {
 export interface InspectedProposer {
   readonly operation: OperationId;
   readonly ballot: Ballot;
-  readonly round: Round['name'];
+  readonly round: PaxosRound['name'];
   /** The answers that the round has and needs. */
   readonly have: number;
   readonly need: number;

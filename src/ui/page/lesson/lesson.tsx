@@ -22,7 +22,7 @@ import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import './lesson.css';
 
-export { LessonBar as Bar } from './lesson-bar.tsx';
+export { LessonBar } from './lesson-bar.tsx';
 
 const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
 

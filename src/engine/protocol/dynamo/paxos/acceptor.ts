@@ -76,7 +76,7 @@ export type AcceptorRequest = MessageOf<
 >;
 
 /** Handles a proposer's request and returns the answer. */
-export function answerTo(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
+export function acceptorReply(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
   switch (request.kind) {
     case 'paxos-prepare':
       return onPrepare(step, request);

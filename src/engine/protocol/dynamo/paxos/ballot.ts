@@ -24,4 +24,4 @@ export function ballotAbove(known: Ballot, now: Micros, proposer: ReplicaId): Ba
 }
 
 /** The clock reading that a ballot's number stands for. */
-export const timeOf = ([number]: Ballot): Micros => number * MILLISECOND;
+export const ballotTime = ([number]: Ballot): Micros => number * MILLISECOND;

@@ -21,7 +21,11 @@ export function trackDelivery(
   out.setTimer(`paxos/commit/${id}`, config.writeTimeout, config.writeTimeout);
 }
 
-export function markDelivered({ state, out }: DynamoStep, to: ReplicaId, id: VersionId): void {
+export function markCommitDelivered(
+  { state, out }: DynamoStep,
+  to: ReplicaId,
+  id: VersionId,
+): void {
   const { deliveries } = state.paxos;
   const delivery = deliveries.get(id);
   if (delivery === undefined) return;

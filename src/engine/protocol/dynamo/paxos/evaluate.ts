@@ -3,17 +3,20 @@ import { clientOf } from '../../../model.ts';
 import type { OperationId, Request } from '../../../model.ts';
 import { changedVersion, newVersion } from '../new-version.ts';
 import type { DynamoStep, DynamoVersion } from '../types.ts';
-import { timeOf } from './ballot.ts';
+import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
-import type { Proposal, Result } from './types.ts';
+import type { Proposal, ClientResult } from './types.ts';
 
 /** The reply that operation `id` already has in `results`, or null. */
-export function recordedReply(results: readonly Result[], id: OperationId): Result['reply'] | null {
+export function decidedReply(
+  results: readonly ClientResult[],
+  id: OperationId,
+): ClientResult['reply'] | null {
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
 /** True if the client has sent a later write. Its result has replaced this one's, which may have taken effect. */
-export const isAbandoned = (results: readonly Result[], id: OperationId): boolean =>
+export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
 /** The proposal for a request: its new version, or an empty one for a read, a declined write or a retry. */
@@ -22,10 +25,10 @@ export function proposalFor(
   request: Request,
   ballot: Ballot,
   current: DynamoVersion,
-  results: readonly Result[],
+  results: readonly ClientResult[],
 ): Proposal {
   const { id, op } = request;
-  if (op.f === 'read' || recordedReply(results, id)) return { ballot, version: null, results };
+  if (op.f === 'read' || decidedReply(results, id)) return { ballot, version: null, results };
   const { version, reply } = evaluateWrite(step, request, ballot, current);
   const others = results.filter((result) => clientOf(result.id) !== clientOf(id));
   return { ballot, version, results: [...others, { id, reply }] };
@@ -33,7 +36,7 @@ export function proposalFor(
 
 interface Evaluated {
   readonly version: DynamoVersion | null;
-  readonly reply: Result['reply'];
+  readonly reply: ClientResult['reply'];
 }
 
 function evaluateWrite(
@@ -45,7 +48,7 @@ function evaluateWrite(
   const { op } = request;
   const seen = current.value;
   // Replicas store versions by last write wins, so timestamps must follow the order that Paxos chose.
-  const time = Math.max(timeOf(ballot), current.stamp[0] + 1);
+  const time = Math.max(ballotTime(ballot), current.stamp[0] + 1);
   if (op.f === 'update') {
     const made = changedVersion(step, request, op, current, time);
     if (made === null)

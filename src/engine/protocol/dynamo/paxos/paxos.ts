@@ -5,8 +5,8 @@
  */
 import type { ReplicaId } from '../../../model.ts';
 import type { DynamoStep } from '../types.ts';
-import { answerTo } from './acceptor.ts';
-import { markDelivered, onDeliveryTimeout } from './delivery.ts';
+import { acceptorReply } from './acceptor.ts';
+import { markCommitDelivered, onDeliveryTimeout } from './delivery.ts';
 import { giveUp, onAnswer, onBackOffEnd } from './proposer.ts';
 import type { PaxosMessage, PaxosState, PaxosTimer } from './types.ts';
 
@@ -30,9 +30,9 @@ export function onPaxosMessage(step: DynamoStep, from: ReplicaId, message: Paxos
     case 'paxos-read':
     case 'paxos-propose':
     case 'paxos-commit':
-      return step.out.send(from, answerTo(step, message));
+      return step.out.send(from, acceptorReply(step, message));
     case 'paxos-commit-ack':
-      markDelivered(step, from, message.versionId);
+      markCommitDelivered(step, from, message.versionId);
       return onAnswer(step, from, message);
     case 'paxos-promise':
     case 'paxos-reject':

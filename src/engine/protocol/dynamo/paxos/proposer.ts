@@ -10,19 +10,19 @@ import { placementOf, regionOf } from '../placement.ts';
 import { walkOf } from '../ring.ts';
 import { newestOf } from '../store.ts';
 import type { DynamoStep } from '../types.ts';
-import { acceptorOf, answerTo } from './acceptor.ts';
+import { acceptorOf, acceptorReply } from './acceptor.ts';
 import type { AcceptorRequest } from './acceptor.ts';
 import { backOffRange } from './back-off.ts';
 import { NO_BALLOT, ballotAbove, compareBallots, higherOf, isHigher } from './ballot.ts';
 import { trackDelivery } from './delivery.ts';
-import { isAbandoned, proposalFor, recordedReply } from './evaluate.ts';
+import { isAbandoned, proposalFor, decidedReply } from './evaluate.ts';
 import type {
   MessageOf,
   PaxosMessage,
   Proposal,
   Proposer,
-  Result,
-  Round,
+  ClientResult,
+  PaxosRound,
   WritingProposal,
 } from './types.ts';
 
@@ -68,12 +68,17 @@ export function startOperation(step: DynamoStep, request: Request): void {
 }
 
 /** Begins a round. This replica, if it is an acceptor, answers last, so that all disks sync in parallel. */
-function ask(step: DynamoStep, proposer: Proposer, round: Round, request: AcceptorRequest): void {
+function ask(
+  step: DynamoStep,
+  proposer: Proposer,
+  round: PaxosRound,
+  request: AcceptorRequest,
+): void {
   const { state, out } = step;
   state.paxos.proposers.set(request.operation, { ...proposer, round, answered: [] });
   const asked = liveOf(step, proposer.acceptors);
   for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
-  if (asked.includes(state.self)) onAnswer(step, state.self, answerTo(step, request));
+  if (asked.includes(state.self)) onAnswer(step, state.self, acceptorReply(step, request));
 }
 
 /** Phase 1a: picks a new ballot and asks the acceptors to promise it. */
@@ -121,7 +126,7 @@ function onPromised(
     step.out.note({ kind: 'paxos-finishing', ...header, version: latest.version.value.id });
     return propose(step, proposer, { ...latest, ballot: proposer.ballot }, null);
   }
-  if (recordedReply(latest.results, header.operation)) {
+  if (decidedReply(latest.results, header.operation)) {
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
@@ -146,14 +151,14 @@ function read(
 function onRead(
   step: DynamoStep,
   proposer: Proposer,
-  { results, versions }: Extract<Round, { name: 'read' }>,
+  { results, versions }: Extract<PaxosRound, { name: 'read' }>,
 ): void {
   const { request, ballot } = proposer;
   const header = headerOf(proposer);
   const current = newestOf(versions, step.config);
   const isRead = request.op.f === 'read';
   const proposal = proposalFor(step, request, ballot, current, results);
-  if (recordedReply(results, request.id)) step.out.note({ kind: 'paxos-recognised', ...header });
+  if (decidedReply(results, request.id)) step.out.note({ kind: 'paxos-recognised', ...header });
   const empty = !writes(proposal);
   step.out.note({ kind: 'paxos-proposed', ...header, read: current.value.id, empty });
   propose(step, proposer, proposal, isRead ? { outcome: 'ok', seen: current.value } : null);
@@ -164,7 +169,7 @@ function propose(
   step: DynamoStep,
   proposer: Proposer,
   proposal: Proposal,
-  reply: Result['reply'] | null,
+  reply: ClientResult['reply'] | null,
 ): void {
   const possible = liveOf(step, proposer.acceptors);
   const round = { name: 'propose', proposal, reply, possible } as const;
@@ -175,10 +180,10 @@ function propose(
 function onChosen(
   step: DynamoStep,
   proposer: Proposer,
-  { proposal, reply }: Extract<Round, { name: 'propose' }>,
+  { proposal, reply }: Extract<PaxosRound, { name: 'propose' }>,
 ): void {
   if (!writes(proposal))
-    return respond(step, proposer, reply ?? recordedReply(proposal.results, proposer.request.id)!);
+    return respond(step, proposer, reply ?? decidedReply(proposal.results, proposer.request.id)!);
   const version = proposal.version.value.id;
   step.out.note({ kind: 'paxos-chosen', ...headerOf(proposer), version, by: proposer.answered });
   commit(step, proposer, proposal);
@@ -197,12 +202,12 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal)
 
 /** A majority has stored the version. If it was another operation's, this one starts over with a new ballot. */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
-  const reply = recordedReply(results, proposer.request.id);
+  const reply = decidedReply(results, proposer.request.id);
   if (reply) respond(step, proposer, reply);
   else prepare(step, proposer);
 }
 
-function respond(step: DynamoStep, proposer: Proposer, reply: Result['reply']): void {
+function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['reply']): void {
   const { state, out } = step;
   const { operation, key } = headerOf(proposer);
   state.paxos.proposers.delete(operation);
@@ -234,7 +239,7 @@ function onReject(
 }
 
 /** The round with this answer added; null if the answer belongs to another round. */
-function withAnswer(round: Round, answer: PaxosMessage): Round | null {
+function withAnswer(round: PaxosRound, answer: PaxosMessage): PaxosRound | null {
   if (round.name === 'prepare' && answer.kind === 'paxos-promise')
     return { ...round, promises: appended(round.promises, answer) };
   if (round.name === 'read' && answer.kind === 'paxos-read-reply')

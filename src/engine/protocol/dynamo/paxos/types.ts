@@ -5,7 +5,7 @@ import type { DynamoVersion } from '../types.ts';
 import type { Ballot } from './ballot.ts';
 
 /** The result of a client's write, kept so that a retry gets the same reply and has no second effect. */
-export interface Result {
+export interface ClientResult {
   readonly id: OperationId;
   readonly reply: Omit<Reply, 'answeredBy'>;
 }
@@ -15,7 +15,7 @@ export interface Proposal {
   /** The key's next version. Null in an empty proposal, which leaves the key as it is. */
   readonly version: DynamoVersion | null;
   /** The latest result of each client that has tried to write this key, including this proposal's. */
-  readonly results: readonly Result[];
+  readonly results: readonly ClientResult[];
 }
 
 /** A proposal that changes the key. */
@@ -76,18 +76,18 @@ export type PaxosTimer =
   `paxos/${'deadline' | 'back-off'}/${OperationId}` | `paxos/commit/${VersionId}`;
 
 /** The round that a proposer is in, with what it has learned in that round. */
-export type Round =
+export type PaxosRound =
   | { readonly name: 'prepare'; readonly promises: readonly MessageOf<'paxos-promise'>[] }
   | {
       readonly name: 'read';
-      readonly results: readonly Result[];
+      readonly results: readonly ClientResult[];
       readonly versions: readonly DynamoVersion[];
     }
   | {
       readonly name: 'propose';
       readonly proposal: Proposal;
       /** The reply to a read once this proposal is chosen. The reply to a write is in the proposal. */
-      readonly reply: Result['reply'] | null;
+      readonly reply: ClientResult['reply'] | null;
       /** The acceptors that were asked and have not rejected it. */
       readonly possible: readonly ReplicaId[];
     }
@@ -103,7 +103,7 @@ export interface Proposer {
   readonly ballot: Ballot;
   /** The number of times that it has lost to a higher ballot. */
   readonly losses: number;
-  readonly round: Round;
+  readonly round: PaxosRound;
   /** The acceptors that have answered yes in this round. */
   readonly answered: readonly ReplicaId[];
 }
