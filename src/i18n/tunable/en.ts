@@ -31,7 +31,7 @@ export const en = {
     payments: {
       name: 'Payments',
       guarantee:
-        'Linearizable: no two payments start from the same balance. It is the slowest, and a minority refuses.',
+        'Linearizable: no two payments start from the same balance. It is the slowest, a minority refuses, and requests for a busy wallet can time out.',
     },
   },
   boxes: 'The replicas',

@@ -33,7 +33,7 @@ export const hiLatn: TunableMessages = {
     payments: {
       name: 'Payments',
       guarantee:
-        'Linearizable: do payments kabhi ek hi balance se shuru nahi hote. Yeh sabse dheema hai, aur minority mana karti hai.',
+        'Linearizable: do payments kabhi ek hi balance se shuru nahi hote. Yeh sabse dheema hai, minority mana karti hai, aur vyast wallet ki requests timeout ho sakti hain.',
     },
   },
   boxes: 'Replicas',

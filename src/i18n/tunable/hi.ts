@@ -30,7 +30,7 @@ export const hi: TunableMessages = {
     payments: {
       name: 'पेमेंट',
       guarantee:
-        'Linearizable: दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। यह सबसे धीमा है, और minority मना करती है।',
+        'Linearizable: दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। यह सबसे धीमा है, minority मना करती है, और व्यस्त वॉलेट की request timeout हो सकती हैं।',
     },
   },
   boxes: 'सारे replica',

@@ -114,8 +114,11 @@ export const writes = (
   act: { kind: 'change', key: 'wallet', change: { kind, amount } },
 });
 
+// The customers take the place of generated traffic.
+const { crowd: _, ...map } = india;
+
 export const cassandraIndia: Scenario = {
-  ...india,
+  ...map,
   name: 'cassandra-india',
   services: {
     main: { ...india.services['main']!, mode: 'tunable', read: 'QUORUM', write: 'QUORUM', initial },
