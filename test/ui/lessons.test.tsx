@@ -392,7 +392,9 @@ it('PageDown steps through a whole classroom talk', async () => {
 
 it('an interview question hides its answer until requested', async () => {
   const { house, now, says } = await renderLessonApp();
-  for (const [id, say] of Object.values(INTERVIEW_DEMOS).filter((by) => by.length > 1))
+  for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
+    'system' in demo ? [] : [demo],
+  ))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
   act(() => house.theatre.app.actions.openPanel('interview'));
   const [question, answer] = says.interview.questions.timeout;

@@ -131,7 +131,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
       lag: (p) =>
         `Wajah partition nahi, replication lag hai: ${it.whose(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
       localSerial: (p) =>
-        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye use ${it.whose(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
+        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${it.whose(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
       raced: (p) =>
         `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
       late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',

@@ -16,14 +16,14 @@ type QuestionId = keyof LearnMessages['interview']['questions'];
  * study.
  */
 export const INTERVIEW_DEMOS: Readonly<
-  Record<QuestionId, readonly [lessonOrSystem: string, say?: string]>
+  Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {
   example: ['boards', 'line'],
-  shop: ['flipkart'],
+  shop: { system: 'flipkart' },
   eventual: ['always', 'repaired'],
   both: ['refuse', 'five'],
   acid: ['lock', 'sameInstant'],
-  cassandra: ['cassandra-india'],
+  cassandra: { system: 'cassandra-india' },
   overlap: ['lock', 'overlap'],
   pacelc: ['sunny', 'price'],
   timeout: ['pending', 'tap'],
@@ -59,7 +59,8 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
     return () => clearTimeout(timer);
   }, [left]);
   const [question, answer] = text.questions[asked];
-  const [id, say] = INTERVIEW_DEMOS[asked];
+  const demo = INTERVIEW_DEMOS[asked];
+  const [id, say] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
   const show = (): void => {
     if (lesson) player.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });

@@ -1,9 +1,9 @@
 export const text = {
   name: 'Teen shehron mein Cassandra',
   about:
-    'Nau replicas, das consistency levels: jawab kise milta hai, kitni jaldi, aur balance kaun sa level bachata hai.',
+    'Nau replicas, das consistency levels: jawab kisko milta hai, kitni jaldi, aur balance kaun sa level bachata hai.',
   summary:
-    'Nau replicas hain, har shehar mein teen. Consistency level tay karta hai ki kitno ka jawab chahiye; map dikhata hai ki iski keemat kya hai, aur jawab kab nahi milta. Yeh Apache Cassandra se prerit ek saral model hai, usse juda nahi.',
+    'Nau replicas hain, har shehar mein teen. Consistency level tay karta hai ki kitne replicas ka jawab chahiye; map dikhata hai ki iski keemat kya hai, aur jawab kab nahi milta. Yeh Apache Cassandra se prerit ek saral model hai, usse juda nahi.',
   why: 'Paison ke liye aksar QUORUM ki salah di jaati hai. Dekhiye ki woh kaafi hai ya nahi.',
   'try.quorum': 'QUORUM: do payments, ek balance',
   'try.quorum.see':
@@ -16,7 +16,7 @@ export const text = {
   'try.serial.1':
     'Prepare: har coordinator replicas se apne ballot, yaani baari ke number, ke liye promise maangta hai.',
   'try.serial.2':
-    'Reject: replicas bade ballot ko promise de chuke hain. Haarne wala thodi der, random samay tak, rukta hai.',
+    'Reject: replicas bade ballot ko promise de chuke hain. Haarne wala kuch random time tak rukta hai.',
   'try.serial.3':
     'Haarne wala bade ballot se phir koshish karta hai, aur balance naye sire se padhta hai.',
   'try.local-serial': 'Do shehron se LOCAL_SERIAL',
@@ -47,11 +47,11 @@ export const text = {
     'Ab tak koi do payments ek hi balance se shuru nahi hue. Mana ya timeout hui requests: {unanswered}.',
   'said.1': '“Paison ke liye QUORUM par padho aur QUORUM par likho.”',
   'measured.1':
-    'Dono log kisi ke likhne se pehle padh sakte hain. Is run mein QUORUM par double spends: {quorum-double-spends}; SERIAL par: {serial-double-spends}.',
+    'Dono users kisi ke likhne se pehle padh sakte hain. Is run mein QUORUM par double spends: {quorum-double-spends}; SERIAL par: {serial-double-spends}.',
   'said.2': '“LOCAL_SERIAL wahi lock hai, bas zyada tez.”',
   'measured.2':
     'Tabhi, jab key ek hi shehar istemaal kare. Is run mein LOCAL_SERIAL par double spends: {local-serial-double-spends}.',
-  'said.3': '“Teen data centres hon to Cassandra hamesha available rehta hai.”',
+  'said.3': '“Teen data centres hon toh Cassandra hamesha available rehta hai.”',
   'measured.3':
     'Yeh level par nirbhar hai. Is run mein mana ya timeout hui requests: {unanswered}.',
 
@@ -80,7 +80,7 @@ export const text = {
   'slider.customers.off': 'Sirf phones',
   'slider.customers.on': '24 grahak',
   'slider.customers.on.gloss':
-    'Ye 12 wallets se payment karte hain; har wallet do shehron mein chalta hai',
+    'Yeh 12 wallets se payment karte hain; har wallet do shehron mein chalta hai',
   'variant.joined': 'Partition nahi',
   'variant.one-rack': 'Mumbai ka ek rack kata',
   'variant.two-racks': 'Mumbai ke do racks kate',
