@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import * as engine from '../../src/engine/index.ts';
 import { ms, runOf } from './runs.ts';
 
@@ -48,4 +48,13 @@ test('storingHosts leaves out coordinators that hold no replica', () => {
   expect([...storing, ...mumbai.clients.map(({ host }) => host)].toSorted()).toEqual(
     main.hosts.toSorted(),
   );
+});
+
+test('Reader.stakes still gives the setup of the CAP proof', () => {
+  const [before, run] = [runOf({}), runOf({})].map((one) => ({ run: one, until: ms(100) }));
+  const scene = { ...run, before } as engine.Scene;
+  const reader = new engine.Reader();
+  const proofSetup = vi.spyOn(reader, 'proofSetup');
+  expect(reader.stakes(scene)).toBe(proofSetup.mock.results[0]!.value);
+  expect(proofSetup).toHaveBeenCalledWith(scene);
 });

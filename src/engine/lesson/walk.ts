@@ -63,6 +63,11 @@ export class LessonEvaluator {
   proofSetup({ before, ...moment }: Scene): ProofSetup | null {
     return stakesOf(this.current.at(moment), before && this.previous.at(before));
   }
+
+  /** @deprecated Use `proofSetup`. */
+  stakes(scene: Scene): ProofSetup | null {
+    return this.proofSetup(scene);
+  }
 }
 
 export interface ProofExercise {
