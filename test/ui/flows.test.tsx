@@ -161,6 +161,7 @@ it.each(['hi-Latn', 'hi'] as const)('names a payment’s calls in %s', async (la
 });
 
 it('displays a user-defined multi-step transaction with its own call and stage names', async () => {
+  const errors = vi.spyOn(console, 'error');
   const flow = {
     request: 'pay',
     calls: { charge: { act: 'take', service: 'till' } },
@@ -200,6 +201,8 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await screen.findByRole('button', { name: /₹400, till/ }, SOON);
+  // With every cable cut, several sides on one island share a pattern. Each needs its own React key.
+  expect(errors).not.toHaveBeenCalled();
 });
 
 it('shows how much each city has contributed to a merged wallet', async () => {

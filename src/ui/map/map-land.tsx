@@ -102,8 +102,9 @@ export const MapLand = memo(function MapLand({
         className={half ? 'map-washes map-half' : 'map-washes'}
         key={washes.areas.length > 0 ? 'washed' : 'plain'}
       >
-        {washes.areas.map((area) => (
-          <Wash key={`${area.land}-${area.pattern}`} ids={ids} {...area} />
+        {washes.areas.map((area, i) => (
+          // Several sides on one land can share a pattern.
+          <Wash key={`${area.land}-${i}`} ids={ids} {...area} />
         ))}
       </g>
       {layout.borders.length > 0 && (
