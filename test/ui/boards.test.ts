@@ -55,6 +55,17 @@ test('a partitioned departure board shows its stale value, with its age if the m
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
+test('under bounded staleness the sides answer alone, and must refuse once the bound has passed', () => {
+  const run = runOf(TRAINS.runs['cut-dark']!);
+  const simulation = createSimulation(run);
+  const statementsAt = (seconds: number) => {
+    simulation.runUntil(seconds * SECOND);
+    return takeSlice(simulation, run).groups.map(({ statement }) => statement);
+  };
+  expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
+  expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);
+});
+
 test.each(LANGUAGE_CHOICES)('$name: platform 0 is shown as “not yet”', async ({ id }) => {
   const words = await wordsAbout(await loadWords(id), id, 'platform');
   const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];

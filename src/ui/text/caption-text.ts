@@ -11,6 +11,7 @@ import {
 } from '../../worker/shared/groups.ts';
 import type { QuorumNeed } from '../../worker/shared/groups.ts';
 import { isVoted, isTuned, currentMode } from '../../store/run/main-service.ts';
+import { focusOf } from '../../store/run/focus.ts';
 import type { Group, OperationFact, OpeningFacts, State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
@@ -293,6 +294,7 @@ function byLevelsText(words: Messages, state: CaptionState, cut: string): string
     const parts = slice.groups.length;
     return parts > 2 ? free.apParts({ parts }) : free.apAll({ cut });
   }
+  if (focusOf(state.scenario).settings.dynamo?.darkAfter !== undefined) return free.tooStale;
   const all = (expected: Group['statement']) =>
     slice.groups.every(({ statement }) => statement === expected);
   if (all('cannot-decide')) return free.tunableNobody;

@@ -80,7 +80,9 @@ function isApart(simulation: Simulation): boolean {
   const healed = [...scenario.timeline, ...run.interventions].flatMap((intervention) =>
     intervention.kind === 'heal' && intervention.at <= now ? intervention.fibres : [],
   );
-  const sides = groupsIn(simulation, cut.length > 0 ? cut : healed);
+  const sides = groupsIn(simulation, cut.length > 0 ? cut : healed, scenario, {
+    ignoresStaleness: true,
+  });
   return sides.length > 1 && sides.some(({ statement }) => statement === 'answers-alone');
 }
 

@@ -14,6 +14,7 @@ import type {
   Simulation,
 } from '../../engine/index.ts';
 import { focusOf } from './focus.ts';
+import type { Focus } from './focus.ts';
 import type { Group } from './slice-types.ts';
 
 export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
@@ -176,16 +177,47 @@ interface Known {
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
+/** The side's abilities, less those of replicas that refuse because their data is past the staleness bound. */
+function withinStalenessBound(
+  simulation: Simulation,
+  { service, key, settings }: Focus,
+  hosts: readonly string[],
+): readonly ReadWriteAbility[] | null {
+  const powers = simulation.powers(service, key, hosts);
+  if (!powers || settings.dynamo?.darkAfter === undefined) return powers;
+  const { scenario, replicas } = simulation;
+  const index = Object.keys(scenario.services).indexOf(service);
+  const statuses = simulation.looks(service, key);
+  const live = replicas.filter(
+    (one) => one.service === index && one.state && hosts.includes(scenario.hosts[one.host]!.id),
+  );
+  const refusing = live
+    .filter(({ slot }) => statuses[slot] === null)
+    .map(() => ({ read: false, write: false }));
+  return refusing.length > 0 && refusing.length === live.length
+    ? refusing
+    : [...powers, ...refusing];
+}
+
+/**
+ * Returns a simulation's partition sides under these cuts, and what each can do for the focused key. With
+ * `ignoresStaleness`, what each could do before a staleness bound passed.
+ */
 export function groupsIn(
   simulation: Simulation,
   cut: readonly string[],
   scenario: Scenario = simulation.scenario,
+  { ignoresStaleness = false } = {},
 ): Group[] {
-  const { service, key } = focusOf(scenario);
+  const focus = focusOf(scenario);
+  const { service, key } = focus;
   return groupsOf(scenario, cut, simulation.mode(service), {
     keepers: simulation.keepers(service, key),
     decidersFor: (hosts) => simulation.deciders(service, key, hosts),
-    powersFor: (hosts) => simulation.powers(service, key, hosts),
+    powersFor: (hosts) =>
+      ignoresStaleness
+        ? simulation.powers(service, key, hosts)
+        : withinStalenessBound(simulation, focus, hosts),
   });
 }
 

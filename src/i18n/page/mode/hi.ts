@@ -33,6 +33,7 @@ export const hi: ModeMessages = {
     tunable: (p) => `${partition(p.cut)} जवाब वहीं मिलेगा जहाँ quorum है।`,
     tunableRace: (p) => `${partition(p.cut)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
     tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट मना। बैलेंस फिर भी दिखता है।',
+    tooStale: 'Network partition: डेटा ज़्यादा stale हो सकता हो, तो replica मना करता है।',
     tunableNobody: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
     replaying: 'वही रिक्वेस्ट, वही कट, फिर से चले।',
     replayingMoment: 'यहाँ तक दोबारा चला रहे हैं …',
