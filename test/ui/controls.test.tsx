@@ -104,6 +104,10 @@ it('calls a wallet overdrawn once its replicas have merged, but not under CP', a
     'data-grade',
     'bad',
   );
+  await user.click(screen.getByRole('button', { name: 'See why' }));
+  await eventually(house, () =>
+    expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
+  );
   await user.click(radio(/^CP/));
   await eventually(house, () => expect(row()).toHaveTextContent('writes in one order'));
   await eventually(house, () => expect(row()).not.toHaveTextContent('Overdrawn'));

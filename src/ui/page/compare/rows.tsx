@@ -6,7 +6,7 @@ import { metricsOf } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import {
   availabilityGrade,
@@ -20,6 +20,7 @@ import type { Grade } from '../../text/figures.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import { availabilityBars } from './comparison.ts';
 import { Scales } from './scales.tsx';
+import { useSeeWhy } from '../dashboard/use-see-why.ts';
 import './rows.css';
 
 interface Part {
@@ -125,7 +126,7 @@ const ANOMALIES = ['violations', 'staleReads', 'lostWrites'] as const;
 
 function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly scale: number }) {
   const words = useMessages();
-  const { openPanel } = useActions();
+  const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
   const { consistency } = messages.rows;
   const { grade, text } = consistencyOf(messages.rows, scenario, metrics);
@@ -149,7 +150,7 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
       <button
         type="button"
         aria-label={`${verdictText}. ${words.verdict.seeWhy}`}
-        onClick={() => openPanel('why')}
+        onClick={seeWhy}
       />
     </>
   );

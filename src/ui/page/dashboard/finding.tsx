@@ -3,9 +3,10 @@ import { useShallow } from 'zustand/shallow';
 import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { leadingViolation, witnessesOf } from '../../../store/run/recounts.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';
 import { isOverdrawn, sumAvailability } from '../../text/figures.ts';
+import { useSeeWhy } from './use-see-why.ts';
 import type { DashboardView } from './view.ts';
 
 function useViolationHeadline(): string | null {
@@ -27,7 +28,7 @@ export function DashboardFinding({
   readonly view: DashboardView;
 }) {
   const { verdict } = useMessages();
-  const { openPanel } = useActions();
+  const seeWhy = useSeeWhy(metrics);
   const headline = useViolationHeadline();
   const wrong = isOverdrawn(scenario, metrics) ? text.consistency.belowZero : headline;
   const isLesson = useApp((state) => state.lesson !== null);
@@ -49,7 +50,7 @@ export function DashboardFinding({
         {wrong === null && otherwise()}
       </p>
       {answers > 0 && (
-        <button type="button" className="live-why" onClick={() => openPanel('why')}>
+        <button type="button" className="live-why" onClick={seeWhy}>
           {verdict.seeWhy}
         </button>
       )}
