@@ -14,6 +14,7 @@ export { distinct, measureClaims, runOf } from './systems/runs.ts';
 export { borrowedSystem } from './systems/borrowed.ts';
 export {
   fileOf,
+  readCarriedSystem,
   scenarioCarrying,
   systemFieldOf,
   systemOf,

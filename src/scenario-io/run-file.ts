@@ -107,7 +107,7 @@ function carriedProblems(run: Run, path: string): readonly Problem[] {
     const { problems } = judgeSystem(fileOf(scenario, system));
     return problems.map((one) => ({
       ...one,
-      path: `${path}.${one.path.replace(/^scenario\./, '')}`,
+      path: [path, one.path.replace(/^scenario\./, '')].filter(Boolean).join('.'),
     }));
   }
   if (builtInSystem(system)) return [];

@@ -9,6 +9,7 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { parseScenario } from '../scenario/schema.ts';
 import { builtInSystem } from './index.ts';
 import { judgeSystem } from './schema.ts';
+import { SetupResolver } from './setup-resolver.ts';
 import { startingScenario } from './system.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -83,21 +84,73 @@ export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
  * The case study that a run's scenario belongs to. The scenario may have been edited or come from a link, so parts
  * of the case study that no longer fit it are dropped.
  */
-export function systemOf(scenario: Run['scenario']): Carried | undefined {
+export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
+  readCarriedSystem(scenario).carried;
+
+export interface CarriedSystemReport {
+  readonly carried: Carried | undefined;
+  /** The first reason why a part, or the whole system, was left out. */
+  readonly problem: Problem | undefined;
+  /** The parts left out, such as `tries.ID`. Empty if the whole system was. */
+  readonly omitted: readonly string[];
+}
+
+/** Names a list's item by its id if it has one, because indexes shift as items are left out. */
+function partName(rest: UnknownFields, part: readonly string[]): string {
+  const [field = '', index] = part;
+  const list = rest[field];
+  const item: unknown = Array.isArray(list) ? list[Number(index)] : undefined;
+  const id = isFields(item) ? item['id'] : undefined;
+  return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
+}
+
+/** Why `scenario.system` leads to no system: a name that is unknown, or a base that does not parse. */
+function baseProblem({ system }: Scenario): Problem | undefined {
+  const base = isFields(system) ? system['variantOf'] : system;
+  const path = isFields(system) ? 'variantOf' : 'system';
+  if (base === undefined) return undefined;
+  if (typeof base === 'string') {
+    const parameters = { what: 'system', id: base.slice(0, 40) };
+    return builtInSystem(base) ? undefined : { kind: 'unknown-reference', path, parameters };
+  }
+  const parsed = parseScenario(base);
+  if (!parsed.ok)
+    return { ...parsed.problem, path: [path, parsed.problem.path].filter(Boolean).join('.') };
+  return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
+}
+
+/** `systemOf`, with what it left out and why. */
+export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
   const builtIn = known && { builtIn: known.scenario.name };
-  if (typeof scenario === 'string') return known && { record: known, ...builtIn, reduced: [] };
+  if (typeof scenario === 'string') {
+    const carried = known && { record: known, ...builtIn, reduced: [] };
+    return { carried, problem: undefined, omitted: [] };
+  }
+  let problem = baseProblem(scenario);
+  if (problem) return { carried: undefined, problem, omitted: [] };
   let rest = known ? restOf(known) : name;
-  const reduced = new Set<string>();
+  const [reduced, omitted] = [new Set<string>(), new Set<string>()];
+  const resolver = new SetupResolver();
   for (let round = 0; isFields(rest) && round < ROUNDS; round++) {
-    const { system, problems } = judgeSystem(fileOf(scenario, rest), !known);
-    if (system) return { record: system, ...builtIn, reduced: [...reduced] };
+    const { system, problems } = judgeSystem(fileOf(scenario, rest), !known, resolver);
+    if (system) {
+      const carried = { record: system, ...builtIn, reduced: [...reduced] };
+      return { carried, problem, omitted: [...omitted] };
+    }
+    // A problem of the whole system has no part that could be left out.
+    const ofWhole = problems.find(({ path }) => path === '');
+    if (ofWhole) return { carried: undefined, problem: ofWhole, omitted: [] };
+    problem ??= problems[0];
     const parts = problems.map(partAt);
-    for (const [field] of parts) reduced.add(field!);
+    for (const part of parts) {
+      reduced.add(part[0]!);
+      omitted.add(partName(rest, part));
+    }
     rest = without(rest, parts) as UnknownFields;
   }
-  return undefined;
+  return { carried: undefined, problem, omitted: [] };
 }
 
 const FIELDS = {

@@ -12,11 +12,13 @@ import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
 import { assign } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references.ts';
 import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
-import { resolveScenario } from '../scenario/settings.ts';
+import { STRATEGY } from '../scenario/strategies.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls } from './controls.ts';
 import { runOf } from './runs.ts';
+import { SETUPS_MAX, TooManySetups } from './setup-resolver.ts';
+import type { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
@@ -65,16 +67,26 @@ function allIds(scenarios: readonly Scenario[]): Ids {
 
 class Checker {
   private readonly system: SystemRecord;
-  private readonly resolved = new Map<string, Parsed<Scenario>>();
+  private readonly resolver: SetupResolver;
   /** The resolved base scenario, followed by one for each valid strategy and variant. */
   readonly scenarios: Scenario[] = [];
   private readonly unsound = new Set<string | undefined>();
 
-  constructor(system: SystemRecord) {
+  constructor(system: SystemRecord, resolver: SetupResolver) {
+    this.resolver = resolver;
     this.system = system;
   }
 
-  *all(): Found {
+  failures(): ValidationFailure[] {
+    try {
+      return [...this.all()].filter((one) => !!one);
+    } catch (error) {
+      if (!(error instanceof TooManySetups)) throw error;
+      return [refused('too-large', '', { limit: SETUPS_MAX, of: 'setups' })];
+    }
+  }
+
+  private *all(): Found {
     const { scenario, variants, preview, endings, text = {} } = this.system;
     const plain = this.resolve({});
     if (!plain.ok) return yield below('scenario', plain);
@@ -104,15 +116,8 @@ class Checker {
   }
 
   private resolve({ variant, strategy }: Setup): Parsed<Scenario> {
-    const name = JSON.stringify([variant, strategy]);
-    const setup = { ...(variant && { variant }), ...(strategy && { strategy }) };
-    if (!this.resolved.has(name))
-      this.resolved.set(name, resolveScenario(runOf(this.system, setup, 1)));
-    return this.resolved.get(name)!;
-  }
-
-  private run(more: Partial<Run>): Run {
-    return { ...runOf(this.system, {}, 1), ...more };
+    const settings = strategy ? [{ path: STRATEGY, value: strategy }] : [];
+    return this.resolver.resolve(this.system, { settings }, variant);
   }
 
   private reading(name: string, path: string) {
@@ -179,8 +184,8 @@ class Checker {
     for (const [i, { steps }] of sliders.entries()) {
       yield* unique(idsOf(steps), (j) => `${path}sliders.${i}.steps.${j}.id`);
       for (const [j, { settings }] of steps.entries()) {
-        const run = this.run({ settings: [...settings] });
-        yield at(`${path}sliders.${i}.steps.${j}.settings`, resolveScenario(run));
+        const run = this.resolver.resolve(this.system, { settings: [...settings] });
+        yield at(`${path}sliders.${i}.steps.${j}.settings`, run);
       }
     }
   }
@@ -199,7 +204,7 @@ class Checker {
     for (const [i, { view, host, steps, endings }] of tries.entries()) {
       yield view && this.view(view, `tries.${i}.view`);
       yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
-      const state = { run: this.run({}), scenario: this.scenarios[0]! };
+      const state = { run: runOf(this.system, {}, 1), scenario: this.scenarios[0]! };
       for (const [j, { after, action, say }] of steps.entries()) {
         const [step, before] = [j, j - 1].map((k) => `tries.${i}.steps.${k}`) as [string, string];
         if (after < (steps[j - 1]?.after ?? 0))
@@ -218,7 +223,7 @@ class Checker {
   private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
-      const scenario = resolveScenario(run);
+      const scenario = this.resolver.resolve(this.system, run);
       if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
       return at(`${path}.${field}`, scenario);
     };
@@ -332,13 +337,16 @@ class Checker {
  * Returns the problems of the case study's scenario if it has any, else all other problems, one per field. The
  * record must already fit the schema.
  */
-export function referenceProblems(system: SystemRecord): readonly Problem[] {
-  const checker = new Checker(system);
+export function referenceProblems(
+  system: SystemRecord,
+  resolver: SetupResolver,
+): readonly Problem[] {
+  const checker = new Checker(system, resolver);
   const own = scenarioProblems(system.scenario);
   const found =
     own.length > 0
       ? own.map((problem) => below('scenario', { ok: false, problem }))
-      : [...checker.all()].filter((one) => !!one);
+      : checker.failures();
   if (found.length === 0) return [];
   const ids = allIds([system.scenario, ...checker.scenarios]);
   const withChoices = found.map(({ problem }) => {

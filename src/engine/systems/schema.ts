@@ -25,6 +25,7 @@ import { intervention, interventions, mode, scenarioSchema, setting } from '../s
 import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { referenceProblems } from './references.ts';
+import { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 
@@ -226,6 +227,23 @@ export function respelledSystem(data: unknown): unknown {
   return { ...shaped, scenario: respelledScenario(shaped['scenario']) };
 }
 
+/** Valibot skips these keys of a record without reporting them. */
+const RESERVED_NAMES = ['constructor', 'prototype', '__proto__'];
+
+function reservedNameProblems(data: unknown): Problem[] {
+  if (!isFields(data)) return [];
+  const { readings, variants } = data;
+  return Object.entries({ readings, variants }).flatMap(([path, record]) =>
+    RESERVED_NAMES.filter((name) => isFields(record) && Object.hasOwn(record, name)).map(
+      (name) => ({
+        kind: 'out-of-range' as const,
+        path: `${path}.${name}`,
+        parameters: { expected: 'unreserved', received: '' },
+      }),
+    ),
+  );
+}
+
 /**
  * Returns all shape problems, else the scenario's problems, else all reference problems. `hasText` is false for a
  * built-in record, whose text is loaded separately.
@@ -233,14 +251,16 @@ export function respelledSystem(data: unknown): unknown {
 export function judgeSystem(
   data: unknown,
   hasText = true,
+  resolver = new SetupResolver(),
 ): {
   readonly system: SystemRecord | null;
   readonly problems: readonly Problem[];
 } {
   const shape = judgeShape(systemSchema, data);
-  if (shape.problems.length > 0) return { system: null, problems: shape.problems };
+  const misshapen = [...shape.problems, ...reservedNameProblems(data)];
+  if (misshapen.length > 0) return { system: null, problems: misshapen };
   const { version: _, ...system } = shape.value as v.InferOutput<typeof systemSchema>;
-  const problems = referenceProblems(system).filter(
+  const problems = referenceProblems(system, resolver).filter(
     ({ parameters }) => hasText || parameters['what'] !== 'text',
   );
   return { system: problems.length === 0 ? system : null, problems };

@@ -7,6 +7,10 @@ const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
 export const en = {
   link: (p: { reason: string }) => `This link cannot be opened. ${p.reason} Your run stays.`,
   file: (p: { reason: string }) => `This file cannot be opened. ${p.reason} Your run stays.`,
+  systemOmitted: (p: { reason: string }) =>
+    `The scenario opened without its system: no tries, scoreboard or text. ${p.reason}`,
+  systemPartsOmitted: (p: { parts: string; reason: string }) =>
+    `These parts of the system were left out: ${p.parts}. The first problem: ${p.reason}`,
   whole: 'the whole',
   line: (p: { line: string }) => `line ${p.line}`,
   column: (p: { line: string; column: string }) => `line ${p.line}, column ${p.column}`,
@@ -49,6 +53,8 @@ export const en = {
     items: (p: { limit: string }) => `${p.limit} entries`,
     levels: (p: { limit: string }) => `${p.limit} brackets within each other`,
     operations: (p: { limit: string }) => `${p.limit} reads and writes in a run`,
+    setups: (p: { limit: string }) =>
+      `${p.limit} different combinations of variant, strategy, mode and settings`,
     here: (p: { limit: string }) => `${p.limit} here`,
   },
   /** `received` is empty if the actual value should not be shown. */
@@ -63,6 +69,7 @@ export const en = {
       word: 'letters from a to z, digits, - and _, at most 40, no sign first',
       key: 'letters from a to z, digits, -, _ and :, at most 64, no sign first',
       title: 'one line of text, at most 60 characters',
+      unreserved: 'a name other than constructor, prototype or __proto__',
       line: 'one line of text, without control characters',
       operand: 'a number, or a reading that is not named ok, declined, failed or unknown',
       whole: 'a whole number',

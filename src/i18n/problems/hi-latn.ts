@@ -7,6 +7,10 @@ const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
 export const hiLatn: ProblemMessages = {
   link: (p) => `Yeh link nahi khul sakta. ${p.reason} Aapka run waisa hi hai.`,
   file: (p) => `Yeh file nahi khul sakti. ${p.reason} Aapka run waisa hi hai.`,
+  systemOmitted: (p) =>
+    `Scenario apne system ke bina khula hai: tries, scoreboard aur text nahi hain. ${p.reason}`,
+  systemPartsOmitted: (p) =>
+    `System ke yeh hisse chhod diye gaye: ${p.parts}. Pehli gadbad: ${p.reason}`,
   whole: 'poori file',
   line: (p) => `line ${p.line}`,
   column: (p) => `line ${p.line}, column ${p.column}`,
@@ -45,6 +49,7 @@ export const hiLatn: ProblemMessages = {
     items: (p) => `${p.limit} entries`,
     levels: (p) => `${p.limit} brackets, ek ke andar ek`,
     operations: (p) => `ek run mein ${p.limit} reads aur writes`,
+    setups: (p) => `variant, strategy, mode aur settings ke ${p.limit} alag combinations`,
     here: (p) => p.limit,
   },
   unfit: (p) => `${p.field} mein chahiye: ${p.expected}${p.received && `; ${p.received} nahi`}.`,
@@ -57,6 +62,7 @@ export const hiLatn: ProblemMessages = {
       word: 'a se z tak ke letters, digits, - aur _, zyada se zyada 40, pehla letter ya digit',
       key: 'a se z tak ke letters, digits, -, _ aur :, zyada se zyada 64, pehla letter ya digit',
       title: 'ek line ka text, zyada se zyada 60 characters',
+      unreserved: 'constructor, prototype ya __proto__ ke alawa koi naam',
       line: 'ek line ka text, bina control characters ke',
       operand: 'ek number, ya aisi reading jiska naam ok, declined, failed ya unknown na ho',
       whole: 'whole number',

@@ -7,6 +7,9 @@ const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
 export const hi: ProblemMessages = {
   link: (p) => `यह लिंक नहीं खुल सकता। ${p.reason} आपका रन वैसा ही है।`,
   file: (p) => `यह फ़ाइल नहीं खुल सकती। ${p.reason} आपका रन वैसा ही है।`,
+  systemOmitted: (p) =>
+    `सिनेरियो अपने सिस्टम के बिना खुला है: उसके प्रयोग, स्कोरबोर्ड और टेक्स्ट नहीं हैं। ${p.reason}`,
+  systemPartsOmitted: (p) => `सिस्टम के ये हिस्से छोड़ दिए गए: ${p.parts}। पहली गड़बड़: ${p.reason}`,
   whole: 'पूरी फ़ाइल',
   line: (p) => `लाइन ${p.line}`,
   column: (p) => `लाइन ${p.line}, कॉलम ${p.column}`,
@@ -42,6 +45,7 @@ export const hi: ProblemMessages = {
     items: (p) => `${p.limit} एंट्री`,
     levels: (p) => `${p.limit} ब्रैकेट, एक के अंदर एक`,
     operations: (p) => `एक रन में ${p.limit} read और write`,
+    setups: (p) => `variant, strategy, mode और settings के ${p.limit} अलग मेल`,
     here: (p) => `${p.limit} ही`,
   },
   unfit: (p) => `${p.field} में चाहिए: ${p.expected}${p.received && `; ${p.received} नहीं`}।`,
@@ -54,6 +58,7 @@ export const hi: ProblemMessages = {
       word: 'अंग्रेज़ी अक्षर, अंक, - और _, ज़्यादा से ज़्यादा 40, पहला अक्षर या अंक',
       key: 'अंग्रेज़ी अक्षर, अंक, -, _ और :, ज़्यादा से ज़्यादा 64, पहला अक्षर या अंक',
       title: 'एक लाइन का टेक्स्ट, ज़्यादा से ज़्यादा 60 अक्षर',
+      unreserved: 'constructor, prototype या __proto__ के अलावा कोई नाम',
       line: 'एक लाइन का टेक्स्ट, बिना control character के',
       operand: 'कोई संख्या, या ऐसी reading जिसका नाम ok, declined, failed या unknown न हो',
       whole: 'पूर्ण संख्या',

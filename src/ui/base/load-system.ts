@@ -5,31 +5,51 @@ import {
   borrowedSystem,
   builtInSystem,
   loadText,
-  systemOf,
+  readCarriedSystem,
   textIn,
   withoutVariant,
 } from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/catalogues.ts';
+import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 
+/** Omitted parts that a notice lists. */
+const MOST_LISTED = 5;
+
+function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
+  if (!problem) return null;
+  const { kind, path, parameters } = problem;
+  const more = omitted.length > MOST_LISTED ? ['…'] : [];
+  const parts = [...omitted.slice(0, MOST_LISTED), ...more].join(', ');
+  return {
+    key: 'systemOmitted',
+    parameters: { ...parameters, kind, field: path || 'system', parts },
+  };
+}
+
+/** `notice` says what was left out of the system, and why. */
 export async function loadSystem(
   scenario: Run['scenario'],
   language: ShellContext['language'],
-): Promise<ShellContext['system']> {
+): Promise<{ readonly system: ShellContext['system']; readonly notice: Notice | null }> {
   const isPlain = typeof scenario !== 'string' && scenario.system === undefined;
   const borrowed = isPlain ? borrowedSystem(scenario) : undefined;
-  const found = borrowed ?? systemOf(scenario);
-  if (!found) return undefined;
+  const own = readCarriedSystem(scenario);
+  const found = borrowed ?? own.carried;
+  if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  const base = (baseScenario !== scenario && systemOf(baseScenario)?.record) || record;
-  return {
+  // A variant may lack things on purpose, so only what its base cannot use is reported.
+  const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
+  const base = ofBase.carried?.record ?? record;
+  const system = {
     record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
     text: builtIn ? await loadText(builtIn, language) : textIn(base.text, language),
     base: { record: base, scenario: baseScenario },
     hasStory: borrowed?.hasStory ?? true,
   };
+  return { system, notice: omissionNotice(ofBase) };
 }
 
 export type Texts = Readonly<Record<string, SystemText>>;

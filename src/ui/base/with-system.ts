@@ -1,8 +1,9 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Run } from '../../engine/index.ts';
 import { isSameRunPart } from '../../engine/internal.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
+import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
@@ -19,18 +20,31 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   // intervention.
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
-  const [loaded, setLoaded] = useState<{ of: Run['scenario']; system: ShellContext['system'] }>();
+  const [loaded, setLoaded] = useState<{
+    of: Run['scenario'];
+    system: ShellContext['system'];
+    notice: Notice | null;
+  }>();
   useEffect(() => {
     if (!mayHaveSystem(scenario)) return undefined;
     let wanted = true;
     void import('./load-system.ts')
       .then(({ loadSystem }) => loadSystem(scenario, language))
-      .then((system) => wanted && setLoaded({ of: scenario, system }), app.actions.cannotOpen);
+      .then((result) => wanted && setLoaded({ of: scenario, ...result }), app.actions.cannotOpen);
     return () => {
       wanted = false;
     };
   }, [app, scenario, language]);
-  const found = loaded && isSameRunPart(loaded.of, now) ? loaded.system : undefined;
+  const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
+  const found = current?.system;
+  // Report omitted parts once for each scenario, after any other notice has closed.
+  const reported = useRef<Run['scenario']>(undefined);
+  const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
+  useEffect(() => {
+    if (!current?.notice || isWaiting || reported.current === current.of) return;
+    reported.current = current.of;
+    app.store.setState({ notice: current.notice });
+  }, [app, current, isWaiting]);
   useEffect(() => screen.setState({ views: found?.record.views }), [screen, found]);
   const prices = useStore(screen, (state) => found && state.prices?.[found.record.scenario.name]);
   const system = useMemo(() => {

@@ -31,6 +31,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'file':
     case 'otherRevision':
     case 'skipped':
+    case 'systemOmitted':
       return notices.notFetched;
     case 'undone':
       return notices.undone({ what: undoneText(words, notice) });

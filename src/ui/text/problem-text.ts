@@ -168,6 +168,13 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
     const who = personName(context.words, String(client));
     return problems.skipped({ n: Number(n), who, at: `${exactSeconds(Number(at))}\u00a0s` });
   }
+  if (notice.key === 'systemOmitted') {
+    const { kind, field, parts, ...parameters } = notice.parameters;
+    const reason = problemText(problems, { kind: String(kind), field: String(field), parameters });
+    return parts
+      ? problems.systemPartsOmitted({ parts: String(parts), reason })
+      : problems.systemOmitted({ reason });
+  }
   const { kind, others, ...parameters } = notice.parameters;
   if (others === undefined) {
     return problems[notice.key === 'link' ? 'link' : 'file']({

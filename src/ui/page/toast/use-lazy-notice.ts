@@ -44,7 +44,13 @@ function useInterventionNotice(notice: Notice | null): LazyText {
   return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.says, scenario), notice);
 }
 
-const OPENED: ReadonlySet<Notice['key']> = new Set(['link', 'file', 'otherRevision', 'skipped']);
+const OPENED: ReadonlySet<Notice['key']> = new Set([
+  'link',
+  'file',
+  'otherRevision',
+  'skipped',
+  'systemOmitted',
+]);
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
 const loadOpened = (async (language) => {

@@ -1,0 +1,42 @@
+/** The work that checking a system may cause, counted in resolved scenarios. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { resolveScenario } from '../../src/engine/scenario/settings.ts';
+import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';
+import { judgeSystem } from '../../src/engine/systems/schema.ts';
+
+vi.mock('../../src/engine/scenario/settings.ts', { spy: true });
+beforeEach(() => vi.clearAllMocks());
+const resolutions = (): number => vi.mocked(resolveScenario).mock.calls.length;
+
+/** As many tries and steps as a system may have. */
+const triesOf = (action: (step: number) => object) =>
+  Array.from({ length: 16 }, (_, i) => ({
+    id: `try-${i}`,
+    from: 0,
+    steps: Array.from({ length: 64 }, (__, j) => ({ after: 0, action: action(64 * i + j) })),
+  }));
+const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
+
+test('1,024 steps between two modes resolve each mode once', () => {
+  expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
+  expect(resolutions()).toBe(3);
+});
+
+test('leaving out a broken part resolves nothing again', () => {
+  const tries = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
+  expect(systemOf({ ...mumbai, system: { tries } })?.record.tries).toHaveLength(15);
+  expect(resolutions()).toBe(3);
+});
+
+test('a system with more than 128 distinct setups is refused after 128', () => {
+  const tries = triesOf((step) => ({
+    kind: 'settings',
+    settings: [{ path: 'detectionDelay', value: 1000 * (step + 1) }],
+  }));
+  expect(systemOf({ ...mumbai, system: { tries } })).toBeUndefined();
+  expect(resolutions()).toBe(128);
+  expect(judgeSystem(fileOf(mumbai, { tries })).problems).toEqual([
+    { kind: 'too-large', path: '', parameters: { limit: 128, of: 'setups' } },
+  ]);
+});

@@ -1,0 +1,45 @@
+/** What the page says when a link's system has parts that cannot be used. */
+import { screen } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import { mumbai } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/engine/index.ts';
+import type { Language } from '../../src/engine/internal.ts';
+import { firstRun } from '../../src/scenario-io/run-file.ts';
+import { encodeLink } from '../../src/share/link.ts';
+import { openText } from '../../src/store/persistence/documents.ts';
+import { renderApp } from './render-app.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const tries = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
+const readings = { constructor: { measure: 'moneyCreated' } };
+
+it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
+  [
+    'en',
+    { tries },
+    /left out: tries\.visit\. .*tries\.0\.host: there is no host called “atlantis”/,
+  ],
+  ['hi-Latn', { tries }, /chhod diye gaye: tries\.visit\. .*atlantis/],
+  ['hi', { tries }, /छोड़ दिए गए: tries\.visit। .*atlantis/],
+  ['en', { variantOf: 'tram' }, /without its system.*variantOf: there is no system called “tram”/],
+  ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
+  ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],
+])('in %s, a link with the system %j names what is left out', async (language, system, text) => {
+  const page = await renderApp({ free: true, language });
+  const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
+  page.theatre.app.actions.openLink(link.ok ? link.value : '');
+  await vi.waitFor(
+    () => {
+      page.settle();
+      expect(screen.getAllByText(text)).not.toHaveLength(0);
+    },
+    { timeout: 5000 },
+  );
+});
+
+it('refuses a file with a reading named constructor', () => {
+  expect(openText(JSON.stringify({ version: 1, scenario: mumbai, readings }))).toMatchObject({
+    notice: { parameters: { kind: 'out-of-range', field: 'readings.constructor' } },
+  });
+});
