@@ -322,7 +322,7 @@ describe('the guided intro’s closing screen', () => {
     expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
     expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
     expect(texts('button')[0]).toBe(house.words.doors.free);
-    expect(card.getAllByRole('button')[0]).toHaveFocus();
+    await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), SOON);
   });
 
   it.each([

@@ -45,7 +45,7 @@ export const en = {
     idle: 'Switch traffic on, or use a phone.',
     merging: 'Replicas may differ for a while; their changes merge.',
     ordered: 'A majority orders the writes; a replica that is behind catches up.',
-    belowZero: 'Merging kept every payment, and took a balance below zero.',
+    belowZero: 'Merging kept every write, and the total fell below zero.',
     perSecond: 'violations/s',
     behind: 'replicas behind',
     behindAnywhere: 'replicas behind, any data',

@@ -45,7 +45,7 @@ export const hiLatn: DashboardMessages = {
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',
     ordered:
       'Writes ka order majority tay karti hai; peeche wala replica baad mein barabar ho jaata hai.',
-    belowZero: 'Merge mein har payment bacha, aur balance zero se neeche chala gaya.',
+    belowZero: 'Merge mein har write bacha, aur total zero se neeche chala gaya.',
     perSecond: 'violations/s',
     behind: 'replicas peeche',
     behindAnywhere: 'replicas peeche, koi bhi data',

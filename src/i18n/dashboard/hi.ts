@@ -44,7 +44,7 @@ export const hi: DashboardMessages = {
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
     merging: 'Replica कुछ देर अलग रह सकते हैं; उनके बदलाव मर्ज हो जाते हैं।',
     ordered: 'Write का क्रम majority तय करती है; पीछे वाला replica बाद में बराबर हो जाता है।',
-    belowZero: 'मर्ज में हर पेमेंट बचा, और बैलेंस शून्य से नीचे चला गया।',
+    belowZero: 'मर्ज में हर write बचा, और टोटल शून्य से नीचे चला गया।',
     perSecond: 'violations/s',
     behind: 'replica पीछे',
     behindAnywhere: 'replica पीछे, कोई भी डेटा',
