@@ -37,7 +37,7 @@ const MOST = {
   steps: 64,
   endings: 32,
   conditions: 8,
-  choices: 8,
+  choices: LIMITS.strategies,
   sliders: 8,
   amounts: 8,
   sliderSteps: 8,
