@@ -1,13 +1,18 @@
 /** The work that checking a system may cause, counted in resolved scenarios. */
-import { beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';
 import { judgeSystem } from '../../src/engine/systems/schema.ts';
+import { SetupResolver } from '../../src/engine/systems/setup-resolver.ts';
 
-vi.mock('../../src/engine/scenario/settings.ts', { spy: true });
-beforeEach(() => vi.clearAllMocks());
-const resolutions = (): number => vi.mocked(resolveScenario).mock.calls.length;
+beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
+afterEach(() => vi.restoreAllMocks());
+
+/** Each resolution makes a new object, and the cache returns an earlier one. */
+function resolutions(): number {
+  const { results } = vi.mocked(SetupResolver.prototype).resolve.mock;
+  return new Set(results.filter(({ type }) => type === 'return').map(({ value }) => value)).size;
+}
 
 /** As many tries and steps as a system may have. */
 const triesOf = (action: (step: number) => object) =>

@@ -35,7 +35,7 @@ export const hiLatn: ModeMessages = {
     tunableRace: (p) => `${partition(p.cut)} Jawab quorum deta hai, par quorum koi lock nahi.`,
     tunableChecks:
       'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
-    tooStale: 'Network partition. Data zyada stale ho sakta ho, to replica mana karta hai.',
+    tooStale: 'Network partition. Data zyada stale ho sakta ho, toh replica mana karta hai.',
     tunableNobody: 'Network partition. Quorum kisi taraf nahi, isliye har taraf mana.',
     replaying: 'Wahi requests, wahi cuts, phir se chale.',
     replayingMoment: 'Yahan tak dobara chala rahe hain …',
