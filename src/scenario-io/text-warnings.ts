@@ -23,6 +23,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
   const data = Object.entries(services).flatMap(([id, { initial }]) =>
     keysOf(id, Object.keys(initial)),
   );
+  const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
   // A strategy may put any built-in flow in the place of the scenario's.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
@@ -31,7 +32,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
   );
   return [
     ...keysOf('place', numbered([...idsOf(sites), ...idsOf(hosts), ...sides]), 'short'),
-    ...keysOf('person', numbered(idsOf(clients)), 'initial'),
+    ...keysOf('person', numbered([...idsOf(clients), ...keys]), 'initial'),
     ...keysOf('service', numbered(Object.keys(services)), 'idle', 'partition'),
     ...keysOf('cut', numbered(idsOf(cuts))),
     ...keysOf('cable', numbered(idsOf(fibres))),

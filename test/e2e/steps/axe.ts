@@ -36,7 +36,9 @@ export async function axeViolations(page: Page): Promise<string[]> {
       const { axe } = globalThis as unknown as {
         axe: { run: (options: object) => Promise<{ violations: AxeFinding[] }> };
       };
-      const result = await axe.run({ runOnly: selection, resultTypes: ['violations'] });
+      // The page has no skip links, and axe takes a link to a run (`#1.…`) for one when it is scrolled out of view.
+      const rules = { 'skip-link': { enabled: false } };
+      const result = await axe.run({ runOnly: selection, rules, resultTypes: ['violations'] });
       return result.violations.map(({ id, impact, nodes }) => ({
         id,
         impact,
