@@ -94,7 +94,8 @@ it('shows, of a crowd’s wallets, one that two cities overdraw together', () =>
 });
 
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
-  it.each(system.tries ?? [])(
+  // The browser test of systems plays every demo each day; under `npm test` this plays only the first.
+  it.each((system.tries ?? []).slice(0, process.env['PROVE'] ? undefined : 1))(
     'the demo $id shows each of its captions and then a closing text',
     async (one) => {
       const { captions, run, playhead, playing, parked } = play(system, one);

@@ -80,7 +80,7 @@ export const hi: ProblemMessages = {
   missing: (p) => `${p.field} नहीं मिला।`,
   duplicate: (p) => `${p.field}: “${p.id}” दो बार आया है।`,
   whats: {
-    calls: 'call',
+    calls: 'कॉल',
     'service-host': 'इस सर्विस का host',
     'timeline-entry': 'timeline की एंट्री',
   },
