@@ -27,7 +27,7 @@ export const paxos = {
     proposed: (p: Attempt & { read: string }) =>
       `Read: the latest version is ${p.read}. Propose: ${p.place} builds ${p.what} on it, with ballot ${p.ballot}.`,
     proposedEmpty: (p: Attempt & { read: string }) =>
-      `Read: the latest version is ${p.read}. Propose: ${p.place} has nothing to write for ${p.what}; its empty proposal shuts out older, unfinished ones.`,
+      `Read: the latest version is ${p.read}. Propose: ${p.place} has nothing to write for ${p.what}, as it only reads or is declined. Its empty proposal shuts out any unfinished one with a lower ballot.`,
     chosen: (p: Attempt & { majority: string; version: string }) =>
       `Accepted by a majority (${p.majority}): ${p.version} is chosen. ${p.place} sends Commit.`,
     lost: (p: Attempt & { higher: string }) =>

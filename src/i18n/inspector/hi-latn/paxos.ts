@@ -15,7 +15,7 @@ export const paxos: PaxosWords = {
     proposed: (p) =>
       `Read: sabse naya version hai ${p.read}. Propose: ${p.place} usi ke aadhar par ballot ${p.ballot} ka proposal bhejta hai: ${p.what}.`,
     proposedEmpty: (p) =>
-      `Read: sabse naya version hai ${p.read}. Propose: ${p.place} ko kuch likhna nahi hai (${p.what}); uska khaali proposal purane, adhoore proposals ko rok deta hai.`,
+      `Read: sabse naya version hai ${p.read}. Propose: ${p.place} ko kuch likhna nahi hai (${p.what}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot waale adhoore proposals ko rok deta hai.`,
     chosen: (p) =>
       `Accepted: majority (${p.majority}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.place} Commit bhejta hai.`,
     lost: (p) =>

@@ -15,7 +15,7 @@ export const paxos: PaxosWords = {
     proposed: (p) =>
       `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} उसी के आधार पर ballot ${p.ballot} का proposal भेजता है: ${p.what}।`,
     proposedEmpty: (p) =>
-      `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} को कुछ लिखना नहीं है (${p.what}); उसका ख़ाली proposal पुराने, अधूरे proposal को रोक देता है।`,
+      `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} को कुछ लिखना नहीं है (${p.what}), क्योंकि यह सिर्फ़ read है या decline होगा। उसका ख़ाली proposal छोटे ballot वाले अधूरे proposal को रोक देता है।`,
     chosen: (p) =>
       `Accepted: majority (${p.majority}) ने accept किया, इसलिए यह proposal चुना गया: ${p.version}। ${p.place} Commit भेजता है।`,
     lost: (p) =>
