@@ -1,6 +1,7 @@
 /** Places tags: small badges attached to a replica's value label on the map, such as "leader" or a queue length. */
 import { clashesOf } from './clear-signs.ts';
 import type { Surroundings } from './clear-signs.ts';
+import { squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
@@ -50,6 +51,19 @@ export function tagSpot(
 }
 
 /**
+ * The centre of a value label's button, which also spans the label's node. Assistive tools click there, so nothing
+ * may cover it.
+ */
+export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit: number): Rect {
+  const middle = (from: number, length: number, at: number): number =>
+    (Math.min(from - 5, at - 0.9 * unit) + Math.max(from + length + 5, at + 0.9 * unit)) / 2;
+  return squareAround(
+    { x: middle(rect.x, rect.width, node.x), y: middle(rect.y, rect.height, node.y) },
+    2,
+  );
+}
+
+/**
  * Reserves a position for the leader badge beside every replica's value label. If the badge with text does not
  * fit, uses just the flag icon.
  */
@@ -58,7 +72,7 @@ export function withFlags(
   around: Surroundings,
   sizes: { readonly named: ViewportSize; readonly bare: ViewportSize },
 ): SignBox[] {
-  const boards = signs.map(({ rect }) => rect);
+  const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around.unit)]);
   return signs.map((sign) => {
     const named = tagSpot(sign.rect, sizes.named, around, boards);
     const { rect } = named.isFree ? named : tagSpot(sign.rect, sizes.bare, around, boards);

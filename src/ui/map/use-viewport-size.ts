@@ -3,7 +3,7 @@ import type { ViewportSize } from '../../render/layout.ts';
 import { useMeasured } from '../base/use-measured.ts';
 
 /** The browser's default font size relative to 16 px, regardless of the page's own font size. */
-const fontScaleOf = (element: HTMLElement): number => {
+export const fontScaleOf = (element: HTMLElement): number => {
   const probe = element.querySelector('.map-probe');
   return probe ? Number.parseFloat(getComputedStyle(probe).fontSize) / 16 || 1 : 1;
 };

@@ -3,6 +3,7 @@ import type { RefObject } from 'react';
 import type { OpeningStepId } from '../../../store/state/state.ts';
 import type { Rect } from '../../../render/geometry.ts';
 import { kindFor } from '../../../render/layout.ts';
+import { fontScaleOf } from '../../map/use-viewport-size.ts';
 
 export interface MapSurroundings {
   /** True in the small-screen layout, where the replicas' value labels show short names. */
@@ -49,7 +50,8 @@ export function useMapSurroundings(
         client: card.dataset['client'] ?? '',
         rect: inStage(card),
       }));
-      const phone = origin.width > 0 && kindFor(origin) === 'phone';
+      const { width, height } = origin;
+      const phone = width > 0 && kindFor({ width, height, letter: fontScaleOf(area) }) === 'phone';
       const isColumn = new Set(cards.map(({ rect }) => rect.x)).size === 1;
       const next: MapSurroundings = {
         phone,

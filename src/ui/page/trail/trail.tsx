@@ -67,7 +67,8 @@ function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: 
           <li key={call.call}>
             <OutcomeMark kind={mark} />
             <span>
-              <b>{callName(speech, call)}</b> {placeName(words, call.service)}
+              <b>{callName(speech, call)}</b>{' '}
+<span className="trail-callee">{placeName(words, call.service)}</span>
             </span>{' '}
             <small>{text}</small>
           </li>
