@@ -148,7 +148,8 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
   // A call that the caller stopped retrying may still have taken effect.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer ? answered : isOverdue ? silent : 'sent';
-  return { mark, text: parts.filter(Boolean).join(' · ') };
+  const [state, ...details] = parts.filter(Boolean);
+  return { mark, state, details, text: [state, ...details].join(' · ') };
 }
 
 /** Map label for a message that belongs to an interactive client's operation. Undefined means use the default label. */

@@ -11,7 +11,7 @@ import type { ClientOutcome } from '../../../render/crowd.ts';
 import type { Rect } from '../../../render/geometry.ts';
 import type { MapLayout, ViewportSize } from '../../../render/layout.ts';
 import type { SignModel } from '../../../render/map-model.ts';
-import { tagSpot } from '../../../render/tags.ts';
+import { buttonCentre, tagSpot } from '../../../render/tags.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp, useMessages } from '../../base/context.ts';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
@@ -111,14 +111,24 @@ function usePlaces(
   const key = JSON.stringify([taken, queued, shapes]);
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
-    plates.push(...layout.signs.map(({ rect }) => rect));
+    plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Rather than be left out, a tag covers nodes, and then pins.
-      const spot = [layout, { ...layout, nodes: {} }, { ...layout, nodes: {}, people: [] }]
+      // Rather than be left out, a tag covers nodes, then a pin's edge, then moves further. It never covers a pin's
+      // letter.
+      const overNodes = { ...layout, nodes: {} };
+      const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
+      const tries = [
+        [layout, 1.9],
+        [overNodes, 1.9],
+        [overPinEdges, 1.9],
+        [overPinEdges, 3],
+        [overPinEdges, 4.5],
+      ] as const;
+      const spot = tries
         .map(
-          (around) =>
-            sign && tagSpot(sign.rect, size, around, plates, mustBeFree ? 1.9 * layout.unit : 0),
+          ([around, reach]) =>
+            sign && tagSpot(sign.rect, size, around, plates, mustBeFree ? reach * layout.unit : 0),
         )
         .find((one) => !mustBeFree || one?.isFree);
       if (!spot) return undefined;

@@ -62,15 +62,20 @@ function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: 
   return (
     <ol>
       {trail.calls.slice(-MOST_CALLS).map((call) => {
-        const { mark, text } = callState(speech, call, now);
+        const { mark, state, details } = callState(speech, call, now);
         return (
           <li key={call.call}>
             <OutcomeMark kind={mark} />
             <span>
               <b>{callName(speech, call)}</b>{' '}
-<span className="trail-callee">{placeName(words, call.service)}</span>
+              <span className="trail-detail">{placeName(words, call.service)}</span>
             </span>{' '}
-            <small>{text}</small>
+            <small>
+              {state}
+              <span className="trail-detail">
+                {details.map((detail) => ` · ${detail}`).join('')}
+              </span>
+            </small>
           </li>
         );
       })}
