@@ -13,7 +13,7 @@ import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
 import { signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
-import { withFlags } from './tags.ts';
+import { buttonCentre, withFlags } from './tags.ts';
 import { textWidth } from './text-width.ts';
 
 export type LayoutKind = 'wide' | 'phone';
@@ -307,7 +307,17 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  const hidden = signs.reduce((sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden, 0);
+  // A label that was moved far from its node may have another node over the centre of its button.
+  const obstructed = signs.filter((sign) =>
+    Object.entries(nodes).some(
+      ([host, node]) =>
+        host !== sign.host && overlaps(buttonCentre(sign, unit), squareAround(node, 0.4 * unit)),
+    ),
+  ).length;
+  const hidden = signs.reduce(
+    (sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden,
+    obstructed,
+  );
   const isUnreadable = signs.some(
     ({ rect }) =>
       !contains({ x: 0, y: 0, ...size }, rect) ||

@@ -8,6 +8,7 @@ import { RunningCount } from '../../../store/run/running-count.ts';
 import type { State } from '../../../store/state/state.ts';
 import { crowdSpots } from '../../../render/crowd.ts';
 import type { ClientOutcome } from '../../../render/crowd.ts';
+import { lerpPoint, squareAround } from '../../../render/geometry.ts';
 import type { Rect } from '../../../render/geometry.ts';
 import type { MapLayout, ViewportSize } from '../../../render/layout.ts';
 import type { SignModel } from '../../../render/map-model.ts';
@@ -112,6 +113,12 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
+    // A client's button spans its pin and the pin's foot, so its centre lies between them.
+    plates.push(
+      ...layout.people.map(({ pin, foot }) =>
+        squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
+      ),
+    );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
       // Rather than be left out, a tag covers nodes, then a pin's edge, then moves further. It never covers a pin's
