@@ -267,7 +267,7 @@ test.describe('a browser set to Hindi', () => {
   });
 });
 
-for (const late of ['attach-keys', 'workshop']) {
+for (const late of ['attach-keys', 'lazy-features']) {
   test(`an embedded page handles a key pressed before the ${late} chunk has loaded`, async ({
     page,
   }) => {
