@@ -226,7 +226,7 @@ test.describe('layout at every screen and font size', () => {
       }
       await page.goto('about:blank');
       await openRun(page, LISTED, 3_000_000);
-      await page.locator('.choice-views input').nth(2).check();
+      await page.locator('.side select').first().selectOption('2');
       await expect(page.locator('.phone-row[data-client="meera"]')).toContainText(
         'marigolds, 2 kg',
       );
