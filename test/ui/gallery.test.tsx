@@ -165,7 +165,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.theatre.app.actions.play(true));
-  expect(caption()).toMatch(/ Every side answers until its replicas are too stale\.$/);
+  expect(caption()).toMatch(/ A replica refuses once its data may be too stale\.$/);
   // After the "guess" demo resets the mode, replies carry no age.
   const { slice: guessed } = await show(house, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
