@@ -9,7 +9,7 @@ export const SINGLE = 'single';
 const NAME = 'cap-local.html';
 
 /** Matches `new Worker(new URL('./x.worker.ts', import.meta.url), …)`, which must be inlined. */
-const WORKER = /new Worker\(new URL\('(\.\/[\w.-]+)', import\.meta\.url\), \{[^}]*\}\)/;
+const WORKER = /new Worker\(new URL\('(\.[\w./-]+)', import\.meta\.url\), \{[^}]*\}\)/;
 const TRUSTED = '/src/worker/base/trusted.ts';
 const PUBLIC_FILE_LINK = /href="([\w.-]+\.(?:txt|json))"/g;
 

@@ -88,7 +88,7 @@ function initialValue(scenario: Scenario): number | null {
   return isFlow ? 0 : (settings.initial[key] ?? null);
 }
 
-/** Each replica's value label, on the side of its node where it covers no other. */
+/** Each replica's value label, on the side of its node where it covers no other; none if neither side is free. */
 function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | null): Board[] {
   const { hosts } = mainService(scenario);
   const boards: Board[] = [];
@@ -100,17 +100,23 @@ function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | nul
       : initialValue(scenario);
     const text = value === null ? '' : count(value);
     const width = 22 + 17 * text.length;
-    const hides = (x: number): boolean =>
-      x + width > SIZE.width ||
+    const labelled = boards.filter((one) => one.text !== '');
+    const fits = (x: number): boolean =>
+      x >= 0 &&
+      x + width <= SIZE.width &&
+      !labelled.some(
+        (one) => Math.abs(one.at.y - at.y) < HIGH && x < one.x + one.width && one.x < x + width,
+      );
+    const coversNode = (x: number): boolean =>
       hosts.some((other) => {
         const there = nodes[other];
         return there && Math.abs(there.y - at.y) < HIGH && x < there.x && there.x < x + width;
-      }) ||
-      boards.some(
-        (one) => Math.abs(one.at.y - at.y) < HIGH && x < one.x + one.width && one.x < x + width,
-      );
-    const east = at.x + 18;
-    boards.push({ host, at, text, width, x: hides(east) ? at.x - 18 - width : east });
+      });
+    const sides = [at.x + 18, at.x - 18 - width].filter(fits);
+    const x = sides.find((side) => !coversNode(side)) ?? sides.at(-1);
+    // A city's racks are drawn at nearly one point, and share the first one's label.
+    const isShared = labelled.some((one) => Math.hypot(one.at.x - at.x, one.at.y - at.y) < 18);
+    boards.push({ host, at, width, x: x ?? 0, text: x === undefined || isShared ? '' : text });
   });
   return boards;
 }
