@@ -153,3 +153,4 @@ export {
 export type { LatencySpec as Latency } from './validation/latency.ts';
 export type { ConsistencyLevelName as Level } from './validation/level.ts';
 export type { BillSeen, Fared, PartMeasures } from './scenario/deprecated-bill.ts';
+export type { ReleasedAction as Deed } from './systems/deprecated-story.ts';

@@ -206,7 +206,7 @@ export type { RaftEvidence } from './swarm/raft/evidence.ts';
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
-export type { Deed, Try } from './systems/deprecated-story.ts';
+export type { Try } from './systems/deprecated-story.ts';
 
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';
 export { FLOOR_LIMIT } from './datatypes/flow/tables.ts';

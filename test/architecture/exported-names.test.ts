@@ -17,8 +17,10 @@ const namesIn = (code: string): string[] => [
   ...(code.match(ALIAS) ?? []).flatMap((list) => list.match(/(?<= as )\w+/g) ?? []),
 ];
 
-/** Files named `deprecated` hold released names, which cannot change. */
-const EXPORTS = PATHS.filter((path) => /\.(tsx?|mjs)$/.test(path) && !path.includes('deprecated'))
+/** Leaves out the one file of aliases for released names, which cannot change. */
+const EXPORTS = PATHS.filter(
+  (path) => /\.(tsx?|mjs)$/.test(path) && path !== 'src/engine/deprecated.ts',
+)
   .map((path) => [path, namesIn(readFileSync(root + path, 'utf8'))] as const)
   .flatMap(([path, names]) => [...new Set(names)].map((name) => ({ path, name })));
 
@@ -49,7 +51,9 @@ const familyOf = (path: string): string =>
 
 test('no name is exported by two unrelated source files', () => {
   const owners = new Map<string, Set<string>>();
-  for (const { path, name } of EXPORTS.filter((one) => one.path.startsWith('src/')))
+  // A deprecated wrapper keeps the released shape of a type under that type's name.
+  const current = EXPORTS.filter(({ path }) => /^src\/(?!.*deprecated)/.test(path));
+  for (const { path, name } of current)
     owners.set(name, (owners.get(name) ?? new Set()).add(familyOf(path)));
   expect([...owners].filter(([, families]) => families.size > 1)).toEqual([]);
 });

@@ -53,6 +53,7 @@ test('no source cites an internal design note or a rule number', () => {
     .filter((file) => /\.(tsx?|css|mjs)$/.test(file))
     .filter((file) => NUMBERED.test(readFileSync(`${root}${file}`, 'utf8')));
   expect(numbered).toEqual([]);
-  expect(NUMBERED.test('/** Weather (engine rule 4) */')).toBe(true);
+  // Invented citations, which the check must reject.
+  expect(NUMBERED.test('/** Random delays (rule 4) */')).toBe(true);
   expect(NUMBERED.test('/** Sessions (checking: 4.5) */')).toBe(true);
 });

@@ -15,7 +15,7 @@ import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 
 /** An action that a user could take on the page. */
-export type Deed =
+export type ReleasedAction =
   | Untimed<Intervention>
   /** Repairs all faults. */
   | { readonly kind: 'repair' }
@@ -29,7 +29,7 @@ export type Deed =
 
 interface Step {
   readonly after: Micros;
-  readonly deed: Deed;
+  readonly deed: ReleasedAction;
   /** The next caption begins once this step has had its effect. */
   readonly turns?: true;
   /** In presenter view, time stops here until the next key press. */
@@ -61,7 +61,7 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
   sight: view!,
   steps: steps.flatMap(({ after, action, say, pause }): Step[] => {
     if (action?.kind === 'settings') return [];
-    const deed: Deed =
+    const deed: ReleasedAction =
       action?.kind === 'mode' ? { kind: 'rule', mode: action.mode } : (action ?? { kind: 'watch' });
     return [
       { after, deed, ...(say !== undefined && { turns: true }), ...(pause && { holds: true }) },
@@ -69,7 +69,7 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
   }),
 });
 
-export type Told = (simulation: Simulation) => Readonly<Record<string, number>>;
+export type Summarizer = (simulation: Simulation) => Readonly<Record<string, number>>;
 
 /** Returns a function that gives a metric's value times `factor`, or `none` if the metric has no value. */
 const valueIn =
@@ -84,7 +84,7 @@ const valueIn =
 
 const MICROS = 1000;
 
-const payments: Told = (simulation) => {
+const payments: Summarizer = (simulation) => {
   const value = valueIn({ ...UPI.readings, ...UPI_EVENING.readings }, simulation);
   const { tally, phones } = simulation.flows!.payments()!;
   const { bystanders, ...counts } = tally;
@@ -103,7 +103,7 @@ const payments: Told = (simulation) => {
 };
 
 /** Functions that compute a run's summary numbers, for each case study of the earlier release. */
-export const TOLD: Readonly<Record<string, Told>> = {
+export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);
     return {

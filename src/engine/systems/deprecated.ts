@@ -4,8 +4,8 @@ import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
-import { TOLD, releasedTry } from './deprecated-story.ts';
-import type { Told, Try } from './deprecated-story.ts';
+import { SUMMARIZERS, releasedTry } from './deprecated-story.ts';
+import type { Summarizer, Try } from './deprecated-story.ts';
 import { BUILT_IN_SYSTEMS } from './index.ts';
 import { distinct, runOf, startOf, valueOf } from './runs.ts';
 import type * as record from './system.ts';
@@ -27,7 +27,7 @@ export interface Claimed {
 
 export interface System extends Claimed {
   readonly tries: readonly Try[];
-  readonly told: Told;
+  readonly told: Summarizer;
   readonly picture: string;
 }
 
@@ -94,13 +94,13 @@ function released(system: record.SystemRecord): System {
     }),
     picture: runName(system, picture),
     tries: tries.map(releasedTry),
-    told: TOLD[scenario.name]!,
+    told: SUMMARIZERS[scenario.name]!,
   };
 }
 
 /** Only the case studies of the earlier release. Later ones are available only as `SystemRecord`s. */
 const releasedSystems = (): System[] =>
-  BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in TOLD).map(released);
+  BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 
 /** @deprecated A case study is now a `SystemRecord` of metrics, variants and claims: see README.md. */
 export const SYSTEMS: readonly System[] = /* @__PURE__ */ releasedSystems();

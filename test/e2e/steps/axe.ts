@@ -36,9 +36,7 @@ export async function axeViolations(page: Page): Promise<string[]> {
       const { axe } = globalThis as unknown as {
         axe: { run: (options: object) => Promise<{ violations: AxeFinding[] }> };
       };
-      // The page has no skip links, and axe takes a link to a run (`#1.…`) for one when it is scrolled out of view.
-      const rules = { 'skip-link': { enabled: false } };
-      const result = await axe.run({ runOnly: selection, rules, resultTypes: ['violations'] });
+      const result = await axe.run({ runOnly: selection, resultTypes: ['violations'] });
       return result.violations.map(({ id, impact, nodes }) => ({
         id,
         impact,
@@ -47,6 +45,8 @@ export async function axeViolations(page: Page): Promise<string[]> {
     }, runOnly);
     for (const { id, impact, nodes } of violations) {
       for (const { target, html } of nodes) {
+        // axe takes a link to a run for a skip link when it is scrolled out of view.
+        if (id === 'skip-link' && html.includes('href="#1.')) continue;
         found.push(`${colorScheme} ${impact} ${id}: ${target.join(' ')} ${html.slice(0, 160)}`);
       }
     }
