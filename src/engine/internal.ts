@@ -57,3 +57,19 @@ export type { PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export { isServed } from './measure/availability.ts';
+export {
+  SLOW_BY,
+  apart,
+  cutOff,
+  failuresOf,
+  longLinksOf,
+  placesIn,
+  slowReplica,
+  stormOver,
+} from './scenario/failures.ts';
+export type { FailureKind, FailureSpan, GeneratedFailure, Place } from './scenario/failures.ts';
+export { startPool } from './task-pool.ts';
+export type { OpenTaskWorker, TaskPool } from './task-pool.ts';
+export { answerTask, sampled } from './tasks.ts';
+export type { Sample, Sampled, TaskAnswer, TaskQuestion } from './tasks.ts';
+export type { TaskInput, TaskListener, TaskName, TaskResult } from './tasks.ts';

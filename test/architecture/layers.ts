@@ -25,6 +25,7 @@ const UI = [
   'atlas/',
   'i18n/',
   'render/',
+  'report/',
   'store/',
   'worker/shared/',
   'ui/*.css',
@@ -35,7 +36,7 @@ const UI = [
   'uqr',
   '@fontsource-variable',
 ];
-const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'node:'];
+const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'report/', 'node:'];
 
 export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/model.ts': [],
@@ -90,6 +91,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 
   'atlas/': ['topojson-client'],
   'i18n/': ENGINE,
+  'report/': [...ENGINE, 'i18n/'],
   'share/': [...ENGINE, 'fflate'],
   'history-io/': [...ENGINE, 'jsonc-parser'],
   'scenario-io/': [...ENGINE, 'jsonc-parser'],

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { csvOf, mergeTables } from '../../src/ui/panels/export/csv.ts';
+import { csvOf, mergeTables } from '../../src/report/csv.ts';
 import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
 import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
 import { textWidth } from '../../src/render/text-width.ts';

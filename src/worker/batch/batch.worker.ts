@@ -1,3 +1,5 @@
+import { answerTask } from '../../engine/internal.ts';
+import type { TaskQuestion } from '../../engine/internal.ts';
 import { holdLifeline } from '../base/lifeline.ts';
 import { examiner } from './examine.ts';
 import type { ToExaminer } from './examine.ts';
@@ -14,14 +16,17 @@ const post = (message: FromTrial): void => self.postMessage(message, []);
 
 const examine = examiner();
 
-function begin(question: ToTrial | ToExaminer): void {
+type Question = ToTrial | ToExaminer | TaskQuestion;
+
+function begin(question: Question): void {
   if (question.kind === 'hunt') searchForBug(question, post);
   else if (question.kind === 'measure') measureExperiment(question, post, () => performance.now());
   else if (question.kind === 'sample') runSamples(question, post);
+  else if (question.kind === 'task') answerTask(question, (answer) => self.postMessage(answer, []));
   else examine(question, (answer) => self.postMessage(answer, []));
 }
 
-self.addEventListener('message', ({ data }: MessageEvent<ToTrial | ToExaminer>) => {
+self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
   // A batch blocks the event loop, so first wait until this worker holds the Web Lock by which the page detects
   // its death (lifeline.ts).
   const held = navigator.locks

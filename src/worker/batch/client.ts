@@ -1,3 +1,11 @@
+import { startPool } from '../../engine/internal.ts';
+import type {
+  TaskInput,
+  TaskListener,
+  TaskName,
+  TaskPool,
+  TaskQuestion,
+} from '../../engine/internal.ts';
 import { closeWorker } from '../base/lifeline.ts';
 import type { FromExaminer, ToExaminer } from './examine.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
@@ -25,7 +33,7 @@ function open(hear: (message: never) => void, died: () => void) {
   worker.addEventListener('message', (event) => hear(event.data as never));
   worker.addEventListener('error', died);
   return {
-    ask: (question: ToTrial | ToExaminer) => worker.postMessage(question, []),
+    ask: (question: ToTrial | ToExaminer | TaskQuestion) => worker.postMessage(question, []),
     close: () => closeWorker(worker),
   };
 }
@@ -37,3 +45,16 @@ export const openTrial: OpenTrial = (question, hear, died) => {
   ask(question);
   return close;
 };
+
+/** More workers than this cost more in memory and start-up than they save. */
+const WORKERS_MAX = 8;
+
+/** Runs the engine's tasks on one batch worker a core. */
+export function startTasks<Name extends TaskName>(
+  name: Name,
+  inputs: readonly TaskInput<Name>[],
+  hear: TaskListener<Name>,
+): TaskPool {
+  const cores = Math.min(navigator.hardwareConcurrency || 2, WORKERS_MAX);
+  return startPool({ open, cores }, name, inputs, hear);
+}

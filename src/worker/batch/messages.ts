@@ -2,15 +2,8 @@
  * Messages between the page and a batch worker, which runs many simulations in sequence. It handles one request
  * and is cancelled by closing it.
  */
-import type {
-  Bug,
-  Measured,
-  Micros,
-  CustomQuorumSystem,
-  Run,
-  SwarmViolation,
-} from '../../engine/index.ts';
-import type { Readings } from '../../engine/internal.ts';
+import type { Bug, Measured, CustomQuorumSystem, Run, SwarmViolation } from '../../engine/index.ts';
+import type { Sample, Sampled } from '../../engine/internal.ts';
 
 export interface HuntQuestion {
   readonly kind: 'hunt';
@@ -23,15 +16,7 @@ export interface MeasureQuestion {
   readonly experiment: string | CustomQuorumSystem;
 }
 
-/** A run, and the named metrics (`Readings`) to measure in it at each of `times`, which must be ascending. */
-export interface Sample {
-  readonly run: Run;
-  readonly readings: Readings;
-  readonly times: readonly Micros[];
-}
-
-/** The metrics' values by name, one record per time. Null if the run could not be simulated. */
-export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
+export type { Sample, Sampled };
 
 export interface SampleQuestion {
   readonly kind: 'sample';

@@ -18,7 +18,7 @@ import { shownReplicaCount } from '../meters/replicas.tsx';
 import { DISPLAYED_GUARANTEES } from '../meters/sessions.tsx';
 import { amountAsked } from '../../text/phone-text.ts';
 import { operationsWithReplies } from '../../text/evidence.ts';
-import type { CsvCell, Table } from './csv.ts';
+import type { CsvCell, Table } from '../../../report/csv.ts';
 
 export interface MetricsExportSource {
   readonly words: Messages;

@@ -1,0 +1,47 @@
+/** Runs the engine's tasks on one worker thread a core. */
+import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
+import { answerTask, startPool } from '../engine/internal.ts';
+import type { OpenTaskWorker, TaskInput, TaskName } from '../engine/internal.ts';
+import type { TaskQuestion, TaskResult } from '../engine/internal.ts';
+
+const ROLE = 'cap-local-tasks';
+
+const open: OpenTaskWorker = (hear, died) => {
+  const worker = new Worker(fileURLToPath(import.meta.url), { workerData: ROLE });
+  worker.on('message', hear).on('error', died).on('exit', died);
+  return {
+    ask: (question) => worker.postMessage(question, []),
+    close: () => void worker.terminate(),
+  };
+};
+
+/**
+ * Resolves to each task's results, in the order of `inputs`, whatever the threads' schedule. On a terminal,
+ * `progress` words the number of results so far.
+ */
+export async function runTasks<Name extends TaskName>(
+  name: Name,
+  inputs: readonly TaskInput<Name>[],
+  progress?: (results: number) => string,
+): Promise<TaskResult<Name>[][]> {
+  const results = inputs.map((): TaskResult<Name>[] => []);
+  const show = (text = ''): void => {
+    if (progress && process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
+  };
+  let done = 0;
+  await startPool({ open, cores: availableParallelism() }, name, inputs, (result, task) => {
+    results[task]!.push(result);
+    show(progress?.(++done));
+  }).finished;
+  show();
+  return results;
+}
+
+// Worker threads load this same bundle.
+if (!isMainThread && workerData === ROLE) {
+  parentPort!.on('message', (question: TaskQuestion) =>
+    answerTask(question, (answer) => parentPort!.postMessage(answer, [])),
+  );
+}

@@ -1,0 +1,21 @@
+import type { Micros } from '../model.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention } from '../scenario/types.ts';
+
+/**
+ * Yields one simulation for each list of interventions, run up to `until`. The time before the first intervention
+ * is simulated once, in `start`, which must be at time 0. Each is the run that it would be on its own.
+ */
+export function* branchesOf(
+  start: Simulation,
+  branches: readonly (readonly Intervention[])[],
+  until: Micros,
+): Generator<Simulation> {
+  start.runUntil(Math.min(until, ...branches.flat().map(({ at }) => at - 1)));
+  for (const interventions of branches) {
+    const branch = start.clone();
+    for (const one of interventions.toSorted((a, b) => a.at - b.at)) branch.replay(one);
+    branch.runUntil(until);
+    yield branch;
+  }
+}

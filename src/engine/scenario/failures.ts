@@ -1,0 +1,129 @@
+/** Generates failures that fit any scenario: a place cut off, two places apart, a slow replica, a storm. */
+import type { Micros } from '../model.ts';
+import type { Fibre, Intervention, Scenario } from './types.ts';
+
+/** A data centre: a region if the scenario has several, or else a site. It has at least one host. */
+export interface Place {
+  readonly id: string;
+  readonly sites: readonly string[];
+  readonly hosts: readonly string[];
+}
+
+/** The failure begins at `from` and is repaired at `to`. */
+export interface FailureSpan {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
+
+export interface GeneratedFailure {
+  readonly kind: FailureKind;
+  /** Ids of the places that it is about: one for `off`, two for `apart`, otherwise none. */
+  readonly places: readonly string[];
+  readonly interventions: readonly Intervention[];
+}
+
+/** What a slow replica adds to each message, or twice over to each disk sync. */
+export const SLOW_BY: Micros = 50_000;
+
+export function placesIn({ sites, hosts }: Scenario): Place[] {
+  const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
+  const byRegion = new Set(used.map(({ region }) => region)).size > 1;
+  const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
+  return [...new Set(used.map(placeOf))].map((id) => {
+    const own = sites.filter((site) => placeOf(site) === id).map((site) => site.id);
+    const here = hosts.filter(({ site }) => own.includes(site));
+    return { id, sites: own, hosts: here.map((host) => host.id) };
+  });
+}
+
+const leaves = ({ sites }: Place, { a, b }: Fibre): boolean =>
+  sites.includes(a) !== sites.includes(b);
+
+/** Cuts every link that leaves these places. */
+export function cutOff(
+  { fibres: all }: Scenario,
+  places: readonly Place[],
+  { from, to }: FailureSpan,
+): Intervention[] {
+  const side = { id: '', hosts: [], sites: places.flatMap(({ sites }) => sites) };
+  const fibres = all.filter((fibre) => leaves(side, fibre)).map(({ id }) => id);
+  if (fibres.length === 0) return [];
+  return [
+    { kind: 'cut', at: from, fibres },
+    { kind: 'heal', at: to, fibres },
+  ];
+}
+
+/** Blocks the hosts of two places from each other. Unlike a cut link, this leaves no way round. */
+export function apart(
+  one: Place,
+  other: Place,
+  { from, to }: FailureSpan,
+  isOneWay = false,
+): Intervention[] {
+  const there = one.hosts.flatMap((a) => other.hosts.map((b): [string, string] => [a, b]));
+  const pairs = isOneWay ? there : [...there, ...there.map(([a, b]): [string, string] => [b, a])];
+  return [
+    { kind: 'block', at: from, pairs },
+    { kind: 'unblock', at: to, pairs },
+  ];
+}
+
+/** Slows the host's link if it has one to itself, or else its disk. */
+export function slowReplica(
+  { hosts, fibres }: Scenario,
+  host: string,
+  { from, to }: FailureSpan,
+): Intervention[] {
+  const { site } = hosts.find(({ id }) => id === host)!;
+  const [link, ...others] = fibres.filter(({ a, b }) => a === site || b === site);
+  const isAlone = hosts.filter((one) => one.site === site).length === 1;
+  const [path, value] =
+    link && isAlone && others.length === 0
+      ? [`fibres.${link.id}.extra`, SLOW_BY]
+      : [`hosts.${host}.disk`, 2 * SLOW_BY];
+  return [
+    { kind: 'set', at: from, path, value },
+    { kind: 'set', at: to, path, value: 0 },
+  ];
+}
+
+/** Ids of the links between places. */
+export function longLinksOf(scenario: Scenario): string[] {
+  const places = placesIn(scenario);
+  return scenario.fibres
+    .filter((fibre) => places.some((place) => leaves(place, fibre)))
+    .map(({ id }) => id);
+}
+
+/** A storm on every link between places. */
+export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
+  const fibres = longLinksOf(scenario);
+  return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
+}
+
+/** No failure, each place cut off, each pair apart, the host `slow` slowed down, and a storm, in this order. */
+export function failuresOf(
+  scenario: Scenario,
+  span: FailureSpan,
+  slow = scenario.hosts[0]!.id,
+): GeneratedFailure[] {
+  const places = placesIn(scenario);
+  const pairs = places.flatMap((one, i) =>
+    places.slice(i + 1).map((other) => [one, other] as const),
+  );
+  const failure = (kind: FailureKind, about: readonly Place[], interventions: Intervention[]) => ({
+    kind,
+    places: about.map(({ id }) => id),
+    interventions,
+  });
+  return [
+    failure('none', [], []),
+    ...places.map((place) => failure('off', [place], cutOff(scenario, [place], span))),
+    ...pairs.map((pair) => failure('apart', pair, apart(...pair, span))),
+    failure('slow', [], slowReplica(scenario, slow, span)),
+    failure('storm', [], stormOver(scenario, span)),
+  ].filter(({ kind, interventions }) => kind === 'none' || interventions.length > 0);
+}

@@ -1,0 +1,69 @@
+/**
+ * Work that the page and the command line spread over all cores. A task is plain data. Its function yields plain
+ * results one at a time, so that progress can be shown, and should end within about a second.
+ */
+import type { Micros } from './model.ts';
+import { simulationFor, valuesOf } from './reading/evaluate.ts';
+import type { Readings } from './reading/types.ts';
+import type { Run } from './scenario/types.ts';
+
+/** A run, and the named metrics (`Readings`) to measure in it at each of `times`, which must be ascending. */
+export interface Sample {
+  readonly run: Run;
+  readonly readings: Readings;
+  readonly times: readonly Micros[];
+}
+
+/** The metrics' values by name, one record per time. Null if the run could not be simulated. */
+export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
+
+export function sampled({ run, readings, times }: Sample): Sampled {
+  try {
+    const simulation = simulationFor(run, Object.values(readings));
+    return times.map((time) => {
+      simulation.runUntil(time);
+      return valuesOf(readings, simulation);
+    });
+  } catch {
+    // Invalid settings fail only this sample, not the batch.
+    return null;
+  }
+}
+
+const TASKS = {
+  sample: (sample: Sample) => [sampled(sample)],
+} satisfies Record<string, (input: never) => Iterable<unknown>>;
+
+export type TaskName = keyof typeof TASKS;
+export type TaskInput<Name extends TaskName> = Parameters<(typeof TASKS)[Name]>[0];
+export type TaskResult<Name extends TaskName> =
+  ReturnType<(typeof TASKS)[Name]> extends Iterable<infer Result> ? Result : never;
+
+/** Receives the `nth` result of the task with the index `task`. Tasks finish in any order. */
+export type TaskListener<Name extends TaskName> = (
+  result: TaskResult<Name>,
+  task: number,
+  nth: number,
+) => void;
+
+export interface TaskQuestion {
+  readonly kind: 'task';
+  readonly name: TaskName;
+  readonly input: unknown;
+}
+
+export type TaskAnswer =
+  | { readonly kind: 'result'; readonly result: unknown; readonly nth: number }
+  | { readonly kind: 'finished' }
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** The worker's side. */
+export function answerTask({ name, input }: TaskQuestion, post: (answer: TaskAnswer) => void) {
+  try {
+    let nth = 0;
+    for (const result of TASKS[name](input as never)) post({ kind: 'result', result, nth: nth++ });
+    post({ kind: 'finished' });
+  } catch (error) {
+    post({ kind: 'failed', message: String(error) });
+  }
+}

@@ -1,0 +1,74 @@
+/** A printable report as plain data. The page renders it with React, and the command line writes it as HTML. */
+
+export interface ReportElement {
+  readonly tag: string;
+  /** Spelled as in HTML. The page's content policy forbids `style`. */
+  readonly attributes: Readonly<Record<string, string | number>>;
+  readonly children: readonly ReportNode[];
+}
+
+/** A string is always text, never markup. */
+export type ReportNode = ReportElement | string;
+type Child = ReportNode | false | null | undefined | readonly Child[];
+
+const flat = (child: Child): ReportNode[] =>
+  Array.isArray(child) ? child.flatMap(flat) : child ? [child as ReportNode] : [];
+
+/** `el('p.note', text)` is a paragraph of the class `note`. Lists are flattened and empty children left out. */
+export function el(selector: string, ...children: readonly Child[]): ReportElement {
+  const [tag = '', ...classes] = selector.split('.');
+  const attributes = classes.length > 0 ? { class: classes.join(' ') } : {};
+  return { tag, attributes, children: flat(children) };
+}
+
+export const withAttributes = (
+  element: ReportElement,
+  attributes: ReportElement['attributes'],
+): ReportElement => ({ ...element, attributes: { ...element.attributes, ...attributes } });
+
+export const section = (heading: string, ...children: readonly Child[]): ReportElement =>
+  el('section', el('h2', heading), children);
+
+export const bullets = (items: readonly Child[]): ReportElement =>
+  el('ul', ...items.map((item) => item && el('li', item)));
+
+/** The first cell of a row is its heading. A cell that is already a `td` is kept, so that it can have a class. */
+export function table(head: readonly Child[], rows: readonly (readonly Child[])[]): ReportElement {
+  const heading = (scope: string, cell: Child) => withAttributes(el('th', cell), { scope });
+  const data = (cell: Child) =>
+    (cell as ReportElement | null)?.tag === 'td' ? cell : el('td', cell);
+  return el(
+    'table',
+    el('thead', el('tr', ...head.map((cell) => (cell ? heading('col', cell) : el('td'))))),
+    el('tbody', ...rows.map(([first, ...rest]) => el('tr', heading('row', first), rest.map(data)))),
+  );
+}
+
+export interface Report {
+  /** A BCP 47 tag. */
+  readonly language: string;
+  readonly title: string;
+  readonly subtitle: string;
+  /** Each begins a sheet of A4, and flows on to another if it is too long. */
+  readonly pages: readonly (readonly Child[])[];
+  /** Closes the last page. */
+  readonly footer: string;
+}
+
+/** The report in its frame, which report.css styles. */
+export function framed({ language, title, subtitle, pages, footer }: Report): ReportElement {
+  const head = el(
+    'div.report-head',
+    el('div', el('h1', title), el('p', subtitle)),
+    el('b', 'CAP Local'),
+  );
+  const sheets = pages.map((page, i) =>
+    el(
+      'div.report-page',
+      i === 0 && head,
+      page,
+      i === pages.length - 1 && el('p.report-foot', footer),
+    ),
+  );
+  return withAttributes(el('article.report', sheets), { lang: language });
+}
