@@ -105,6 +105,7 @@ const CAUSES: readonly CauseKind[] = [
   'crash',
   'overload',
   'lost-hint',
+  'rollback',
   'bug',
 ];
 const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);

@@ -301,6 +301,20 @@ export interface ProtocolInfo {
   readonly agreesBy: AgreesBy;
 }
 
+/** A running replica's state, or if it is down (`state` is undefined), the journal that it will recover from. */
+export interface ReplicaStorage<T extends ProtocolTypes> {
+  readonly state: T['State'] | undefined;
+  readonly journal: readonly T['Record'][];
+}
+
+/** Describes a log that can fork, so that applied entries are rolled back: after a takeover, or in a longest chain. */
+export interface Branches<T extends ProtocolTypes> {
+  /** Ranks the replica's branch. When replicas meet, the highest rank survives. 0 if the log cannot have forked yet. */
+  rank(replica: ReplicaStorage<T>): number;
+  /** The client operations on the replica's branch, in order, from log index `from` on. Includes compacted entries. */
+  operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
+}
+
 export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
@@ -351,6 +365,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
   /** The target membership, as known to this replica. Absent if the protocol cannot be reconfigured. */
   wanted?(state: T['State']): readonly ReplicaId[];
+  /** Absent if an applied entry is never rolled back. */
+  readonly branches?: Branches<T>;
 }
 
 /** The state machine that Raft replicates. `apply` mutates `state` and must be deterministic and total. */

@@ -11,6 +11,7 @@ import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.
 import type { VersionVector } from '../causality/version-vector.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, MessageClass, Micros } from '../model.ts';
+import { branchOf, onSurvivingBranch } from './branches.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -20,6 +21,8 @@ type Stamp = readonly [number, number];
  * when measuring began.
  */
 type Target = {
+  /** The rank of the log's branch to which `index` refers. */
+  readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
   /** For CRDT keys: the join of all replicas' version vectors. */
@@ -185,9 +188,11 @@ export class Convergence {
 
   private lacking(replica: ReplicaView): number {
     const { state, protocol, service, outdated } = replica;
-    const { index, stamps, merged } = this.targets[service]!;
+    const { branch, index, stamps, merged } = this.targets[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
+      const own = branchOf(replica);
+      if (own !== branch) return own > branch ? 0 : Infinity;
       // After a switch to Raft, versions from the old protocol count as lag until they are in the log.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
@@ -213,9 +218,10 @@ function targetOf(replicas: readonly ReplicaView[]): Target {
   const stamps = new Map<Key, Stamp>();
   const merged = new Map<Key, VersionVector>();
   let index = 0;
-  for (const { state, protocol, outdated } of replicas) {
-    // Skip a replica that missed a mode switch: its stamps are not comparable.
-    if (!state || outdated) continue;
+  // Skip a replica that missed a mode switch: its stamps are not comparable.
+  const sources = onSurvivingBranch(replicas.filter(({ state, outdated }) => state && !outdated));
+  for (const { state, protocol } of sources) {
+    if (!state) continue;
     if (protocol.agreesBy === 'log') {
       index = Math.max(index, protocol.facts(state).commitIndex);
       continue;
@@ -230,7 +236,7 @@ function targetOf(replicas: readonly ReplicaView[]): Target {
       if (!known || older(known, stamp)) stamps.set(key, stamp);
     }
   }
-  return { index, stamps, merged };
+  return { branch: sources[0] ? branchOf(sources[0]) : 0, index, stamps, merged };
 }
 
 export function agree(world: World, { replicas }: LiveRunState): boolean {

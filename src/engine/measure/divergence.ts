@@ -6,6 +6,7 @@
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, Value } from '../model.ts';
+import { onSurvivingBranch } from './branches.ts';
 import type { ReplicaDivergence, HintsWaiting } from './measures.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
@@ -24,7 +25,7 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
     let all: readonly Holder[] | undefined;
     for (const key of keys) {
       if (agreeOn(live, key)) continue;
-      all ??= live.map(holderOf);
+      all ??= holdersOf(live);
       const holders = all.filter(({ view }) => view.protocol.responsible(view.state!, key));
       const old = behindOn(holders, key);
       if (old.length === 0) continue;
@@ -59,15 +60,19 @@ interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
   readonly versionOf: ReturnType<typeof versionsOn>;
-  /** True if the replica's stamps come from the current protocol. Two protocols' stamps are not comparable. */
+  /** True if the replica's stamps come from the current protocol and the surviving branch. Others are not comparable. */
   readonly inForce: boolean;
 }
 
-function holderOf(view: ReplicaView): Holder {
-  const { slot, outdated, protocol, state } = view;
-  const inForce =
-    !outdated && (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
-  return { slot, view, versionOf: versionsOn(view), inForce };
+function holdersOf(live: readonly ReplicaView[]): readonly Holder[] {
+  const surviving = onSurvivingBranch(live.filter(({ outdated }) => !outdated));
+  return live.map((view) => {
+    const { slot, protocol, state } = view;
+    const inForce =
+      surviving.includes(view) &&
+      (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
+    return { slot, view, versionOf: versionsOn(view), inForce };
+  });
 }
 
 function behindOn(holders: readonly Holder[], key: Key): readonly Slot[] {

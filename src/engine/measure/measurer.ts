@@ -185,7 +185,7 @@ export class Measurer implements Observer {
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
       freshness: this.freshness.measure(now),
-      lostWrites: this.foundLostWrites.items,
+      lostWrites: this.missed?.allLost(watched) ?? NONE_LOST.items,
       marks: this.marks.bytes,
       samples: this.sampler.samples,
       agree: agree(this.world, watched),

@@ -6,7 +6,7 @@ import type { Key, Micros, OperationId, ReplicaId, VersionId } from '../model.ts
 import type { CrdtMeasures } from './crdt-consistency.ts';
 
 export type CauseKind =
-  'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'bug';
+  'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'rollback' | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
   /** For a `cut` that dropped a message (`flight`): index of the link on which it was dropped. */
@@ -49,7 +49,7 @@ export interface LostWrite {
   /** The version that replaced the lost write, if any. */
   readonly replacedBy: VersionId;
   readonly at: Micros;
-  readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash';
+  readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash' | 'rollback';
 }
 
 export interface Availability {

@@ -21,6 +21,7 @@ import { Propagation } from './propagation.ts';
 import { Causes } from './causes.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, ViolationCause } from './measures.ts';
+import { hasForked, rolledBack } from './rollbacks.ts';
 import type { Stamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -39,7 +40,8 @@ export class MissedWrites {
   private lostWrites: LostWrites;
   /** The version-carrying message just delivered, until its replica has processed it. */
   private arriving: Flight | null = null;
-  private switchedOver: ReadonlySet<number> = new Set();
+  /** By service: the time of its last switch of protocol. */
+  private switchedOver: ReadonlyMap<number, Micros> = new Map();
 
   constructor(world: World) {
     this.world = world;
@@ -66,6 +68,16 @@ export class MissedWrites {
     return this.lostWrites.list;
   }
 
+  /** The writes in `lost`, and those that are on an abandoned branch of a log. */
+  allLost(watched: LiveRunState): readonly LostWrite[] {
+    const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
+    return undone.length === 0 ? this.lost.items : [...this.lost.items, ...undone];
+  }
+
+  private rolledBack(service: number, watched: LiveRunState): readonly LostWrite[] {
+    return rolledBack(this.world.services[service]!, watched, this.switchedOver.get(service) ?? 0);
+  }
+
   get stamps(): Stamps {
     return this.lostWrites.stamps;
   }
@@ -77,8 +89,20 @@ export class MissedWrites {
     return first && second && (first[0] - second[0] || first[1] - second[1]);
   }
 
-  causeOf(violation: Violation, { history }: LiveRunState): ViolationCause {
-    return this.causes.of(violation, history, this.propagation, (a, b) => this.orderOf(a, b));
+  causeOf(violation: Violation, watched: LiveRunState): ViolationCause {
+    const { history } = watched;
+    const cause = this.causes.of(violation, history, this.propagation, (a, b) =>
+      this.orderOf(a, b),
+    );
+    const blamed = history.operation(violation.blame)!;
+    const service = this.world.services.findIndex(({ name }) => name === blamed.service);
+    if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
+      return cause;
+    // A fork explains what a single log rules out, and why a replica lacks a write that was rolled back.
+    const isExplained =
+      cause.kind === 'bug' ||
+      this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
+    return isExplained ? { kind: 'rollback' } : cause;
   }
 
   began(record: OperationRecord): void {
@@ -182,7 +206,7 @@ export class MissedWrites {
 
   /** Called on a mode switch, which carries over, supersedes or loses each acknowledged write. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
-    this.switchedOver = new Set([...this.switchedOver, service]);
+    this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);
     this.lostWrites.switched(now, service, agreesBy, watched);
     this.settle(now, watched);

@@ -2,6 +2,7 @@ import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import { stalenessOf } from '../measure/read-back.ts';
 import type { Micros } from '../model.ts';
@@ -77,7 +78,7 @@ export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
   return keys.map(({ service, key, replicas }) => {
-    const versions = replicas.flatMap(({ protocol, state }) =>
+    const versions = onSurvivingBranch(replicas).flatMap(({ protocol, state }) =>
       protocol.versions(state!).filter((version) => version.key === key),
     );
     const kind = kindsOf(run.scenario.services[service]!)(key);

@@ -81,7 +81,7 @@ const kind = optional(
 
 const oneKey = { service: word, key };
 const discrepancy = { ...keys, kind, above: optional(amount) };
-const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash'] as const;
+const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as const;
 
 /** Each measure's parameter schema. Typed so that omitting a measure or a field does not compile. */
 const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {

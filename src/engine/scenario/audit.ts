@@ -3,6 +3,7 @@
  * uses the most advanced state that any replica has applied, which is committed and always available.
  */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
 import { accountsAt, lastAppliedOf, moneyBy } from './money.ts';
 import type { LedgerReplica, Money } from './money.ts';
@@ -19,7 +20,10 @@ export class Audit implements Observer {
    * By service: the most advanced state that any replica has applied. The reference outlives a crash, since a
    * restart creates a new state object.
    */
-  private readonly furthest: (LedgerReplica & { readonly index: number })[] = [];
+  private readonly furthest: (LedgerReplica & {
+    readonly branch: number;
+    readonly index: number;
+  })[] = [];
   /** The lowest balance of each account that has been below zero. */
   private readonly lowest = new Map<Key, number>();
 
@@ -34,11 +38,14 @@ export class Audit implements Observer {
   }
 
   stepped(_now: Micros, slot: Slot): void {
-    const { service, protocol, state } = this.replicas()[slot]!;
+    const replica = this.replicas()[slot]!;
+    const { service, protocol, state } = replica;
     if (!state) return;
     const index = lastAppliedOf({ protocol, state });
-    if (index <= (this.furthest[service]?.index ?? -1)) return;
-    this.furthest[service] = { protocol, state, index };
+    const branch = branchOf(replica);
+    const known = this.furthest[service];
+    if (known && (branch - known.branch || index - known.index) <= 0) return;
+    this.furthest[service] = { protocol, state, branch, index };
     for (const account of this.accounts[service]!) {
       const balance = protocol.held(state, account).data ?? 0;
       if (balance < (this.lowest.get(account) ?? 0)) this.lowest.set(account, balance);

@@ -5,6 +5,7 @@ import { accountOf } from '../datatypes/account/record.ts';
 import { bankOf } from '../datatypes/record.ts';
 import type { Kind } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
@@ -49,17 +50,24 @@ export interface AccountBook {
 
 export type LedgerSource = Pick<Simulation, 'scenario' | 'history' | 'replicas'>;
 
-/** By service: each replica with its versions by key (empty while it is down). */
+function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['replicas'] {
+  const running = onSurvivingBranch(replicas.filter(({ state }) => state));
+  const surviving = onSurvivingBranch(replicas);
+  return replicas.filter((one) => (one.state ? running : surviving).includes(one));
+}
+
+/**
+ * By service: each replica with its versions by key (empty while it is down). Leaves out replicas whose
+ * branch of the log will be rolled back.
+ */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
       id,
-      replicas
-        .filter(({ service }) => service === index)
-        .map((replica) => {
-          const versions = replica.state ? replica.protocol.versions(replica.state) : [];
-          return { replica, held: new Map(versions.map((one) => [one.key, one])) };
-        }),
+      withoutAbandoned(replicas.filter(({ service }) => service === index)).map((replica) => {
+        const versions = replica.state ? replica.protocol.versions(replica.state) : [];
+        return { replica, held: new Map(versions.map((one) => [one.key, one])) };
+      }),
     ]),
   );
 }

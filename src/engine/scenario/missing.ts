@@ -1,5 +1,6 @@
 import { KINDS } from '../datatypes/index.ts';
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import { measureKeySubset } from '../measure/key-subset.ts';
 import type { KeySubset } from '../measure/key-subset.ts';
@@ -28,7 +29,7 @@ function lacking(
   const services = Object.entries(scenario.services);
   return services.flatMap(([service, { initial, ...settings }], at) => {
     const kindOf = kindsOf(settings);
-    const slots = replicas.filter((replica) => replica.service === at && replica.up);
+    const slots = onSurvivingBranch(replicas.filter((one) => one.service === at && one.up));
     return Object.keys(initial).map((key) => {
       const { join, missing } = kindOf(key);
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;

@@ -10,6 +10,7 @@ import type { SwitchStage } from '../datatypes/flow/tables.ts';
 import { stepId } from '../datatypes/record.ts';
 import type { Kind } from '../datatypes/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Key, OperationId } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
@@ -74,17 +75,18 @@ export type LedgerReplica = Pick<ReplicaView, 'protocol' | 'state'>;
 export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
   protocol.facts(state!).lastApplied;
 
+const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
+  onSurvivingBranch(replicas.filter((replica) => replica.service === service && replica.state));
+
 /** The service's replica that has applied the most; undefined if all are down. */
 function furthestReplica(
   replicas: readonly ReplicaView[],
   service: number,
 ): ReplicaView | undefined {
-  return replicas
-    .filter((replica) => replica.service === service && replica.state)
-    .reduce<ReplicaView | undefined>(
-      (best, one) => (best && lastAppliedOf(best) >= lastAppliedOf(one) ? best : one),
-      undefined,
-    );
+  return running(replicas, service).reduce<ReplicaView | undefined>(
+    (best, one) => (best && lastAppliedOf(best) >= lastAppliedOf(one) ? best : one),
+    undefined,
+  );
 }
 
 /**
@@ -97,12 +99,8 @@ function upToDateLeader(
 ): ReplicaView | undefined {
   const source = furthestReplica(replicas, service);
   const most = source ? Math.max(1, lastAppliedOf(source)) : Infinity;
-  return replicas.find(
-    (one) =>
-      one.service === service &&
-      one.state &&
-      one.protocol.facts(one.state).role === 'leader' &&
-      lastAppliedOf(one) >= most,
+  return running(replicas, service).find(
+    (one) => one.protocol.facts(one.state!).role === 'leader' && lastAppliedOf(one) >= most,
   );
 }
 

@@ -197,6 +197,8 @@ const written = (it: ValueNounsEn) => ({
     /** Appended to the cause if the operation that missed a write was itself an acknowledged write. */
     splitBrain:
       'This is split brain: each side of the partition accepted a write without knowing of the other’s.',
+    rollback:
+      'The log forked: replicas acknowledged writes on different branches, and only one branch survives.',
     bug: 'The protocol itself had a bug.',
   },
   fineIf: (p: { b: string; told: number }) =>

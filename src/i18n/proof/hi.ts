@@ -144,6 +144,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
         `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${it.whose(p)} का hint नहीं रखा गया, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
       splitBrain:
         'यह split brain है: partition के दोनों तरफ़ write स्वीकार हुआ, और एक को दूसरे का पता नहीं था।',
+      rollback:
+        'Log fork हो गया: replica ने अलग-अलग branch पर write पक्के किए, और बचती सिर्फ़ एक branch है।',
       bug: 'प्रोटोकॉल में ही bug था।',
     },
     fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${it.sum(p.told)} बताया जाता।`,

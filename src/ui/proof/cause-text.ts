@@ -70,7 +70,7 @@ export function causeText(
   const { cause: words } = text;
   const { cause } = violation;
   const missed = missedIn(evidence, violation);
-  if (cause.kind === 'bug') return words.bug;
+  if (cause.kind === 'bug' || cause.kind === 'rollback') return words[cause.kind];
   if (!missed) return words.late;
   const { host } = missed;
   const params = missParams(evidence, missed);

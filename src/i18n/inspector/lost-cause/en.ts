@@ -4,4 +4,5 @@ export const lostCause = {
   skew: 'Clock skew: a write from a clock that ran ahead won.',
   'mode-switch': 'The mode was switched while replicas disagreed.',
   crash: 'The only replica that had it crashed.',
+  rollback: 'It was on a branch of the log that another one replaced, so it is rolled back.',
 };

@@ -5,4 +5,5 @@ export const lostCause: typeof english = {
   skew: 'Clock skew: जिस write की घड़ी आगे थी, वह जीत गया।',
   'mode-switch': 'Mode तब बदला गया जब replica का डेटा अलग-अलग था।',
   crash: 'यह सिर्फ़ एक replica के पास था, और वह क्रैश हो गया।',
+  rollback: 'यह log की जिस branch पर था, उसकी जगह दूसरी branch ने ले ली, इसलिए इसका rollback हो गया।',
 };

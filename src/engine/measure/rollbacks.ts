@@ -1,0 +1,45 @@
+/**
+ * Finds the acknowledged writes that the surviving branch of a forked log lacks. They are computed from the present
+ * state, because another branch may yet overtake that one and bring them back.
+ */
+import type { OperationRecord } from '../history/history.ts';
+import { INITIAL } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { branchOf, onSurvivingBranch } from './branches.ts';
+import type { LostWrite } from './measures.ts';
+import type { LiveRunState, World } from './world.ts';
+
+type Service = World['services'][number];
+
+/** Keeps one object for each lost write, so that the worker sends it to the page only once. */
+const described = new WeakMap<OperationRecord, LostWrite>();
+
+function describe(write: OperationRecord): LostWrite {
+  const { id: version, op, data = null, finishedAt: at } = write;
+  const lost =
+    described.get(write) ??
+    ({ version, key: op.key, data, replacedBy: INITIAL, at, cause: 'rollback' } as const);
+  described.set(write, lost);
+  return lost;
+}
+
+export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
+  slots.some((slot) => branchOf(replicas[slot]!) > 0);
+
+/** Considers writes invoked at `since` or later. A replica that is down counts with what its disk holds. */
+export function rolledBack(service: Service, watched: LiveRunState, since: Micros): LostWrite[] {
+  if (!hasForked(service, watched)) return [];
+  const { replicas, history } = watched;
+  const surviving = new Set<number>();
+  for (const replica of onSurvivingBranch(service.slots.map((slot) => replicas[slot]!))) {
+    for (const id of replica.protocol.branches!.operations(replica, 0)) surviving.add(id);
+  }
+  const lost: LostWrite[] = [];
+  for (let at = 0; at < history.length; at++) {
+    const write = history.at(at)!;
+    const isAcknowledged = write.outcome === 'ok' && write.op.f !== 'read';
+    if (!isAcknowledged || write.service !== service.name || write.invokedAt < since) continue;
+    if (!surviving.has(write.id)) lost.push(describe(write));
+  }
+  return lost;
+}
