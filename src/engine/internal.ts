@@ -31,8 +31,8 @@ export {
 } from './systems/schema.ts';
 export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Ending, Try } from './systems/story.ts';
-export { startingScenario } from './systems/system.ts';
-export type { Claim, SystemRecord } from './systems/system.ts';
+export { TOPICS, startingScenario } from './systems/system.ts';
+export type { Claim, SystemRecord, Topic } from './systems/system.ts';
 export {
   evaluate,
   isObserved,

@@ -180,7 +180,7 @@ test('switching maps keeps the mode and traffic level', async ({ page }) => {
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('gallery cards show their maps and values before any preview has been simulated', async ({
+test('gallery cards draw their maps and values once in view, before any preview has been simulated', async ({
   page,
 }) => {
   await page.goto('./?playground');
@@ -190,10 +190,16 @@ test('gallery cards show their maps and values before any preview has been simul
   await go(page, nav.systems);
   const cards = page.locator('.gallery-card');
   await expect(cards.first()).toBeVisible();
-  const values = await cards.evaluateAll((all) =>
-    all.map((card) => card.querySelectorAll('.gallery-board text').length),
-  );
-  expect(Math.min(...values)).toBeGreaterThanOrEqual(3);
+  await expect(cards.first().locator('.gallery-board text').nth(2)).toBeVisible();
+  await expect(cards.last().locator('svg')).toHaveCount(0);
+  const { name: topic } = gallery.topics.operations;
+  await page.getByRole('navigation', { name: gallery.goToTopic }).getByText(topic).click();
+  await expect(page.getByRole('heading', { name: topic })).toBeFocused();
+  await expect(page.getByRole('heading', { name: topic })).toBeInViewport();
+  for (const card of await cards.all()) {
+    await card.scrollIntoViewIfNeeded();
+    await expect(card.locator('.gallery-board text').first()).toBeVisible();
+  }
   await page.reload();
   for (const name of ['mumbai-island-cut', 'india-dc-cut']) {
     await go(page, nav.systems);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
+  TOPICS,
   endingOf,
   loadText,
   readingsInTemplate,
@@ -97,6 +98,10 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
+  test('says in `teaches` which group of the gallery lists it', () => {
+    expect(TOPICS).toContain(system.teaches);
+  });
+
   test.each(['hi-Latn', 'hi'] as const)(
     'has the same keys and placeholders in %s as in English',
     async (language) => {
@@ -136,7 +141,8 @@ test('the reference check detects deliberately dangling references', async () =>
   ]);
 });
 
-test('the built-in scenarios keep the indices that shared links refer to', () => {
+// A new case study needs no entry here until it is released.
+test('the released scenarios keep the indices that shared links refer to', () => {
   expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
     'mumbai',
     'mumbai-island-cut',

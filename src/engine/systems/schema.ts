@@ -27,6 +27,7 @@ import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { referenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
+import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 
 const MOST = {
@@ -202,6 +203,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),
   grid: optional(grid),
+  teaches: optional(v.picklist(TOPICS)),
   preview: optional(fieldsOf<Setup>(setup)),
   claims: optional(listSchema(claim, MOST.claims), []),
   text: optional(

@@ -74,9 +74,23 @@ export const claimsOn =
       ...more,
     });
 
+/** What a case study can teach. The gallery has a heading for each, in this order. */
+export const TOPICS = [
+  'partitions',
+  'staleness',
+  'conflicts',
+  'transactions',
+  'overload',
+  'operations',
+] as const;
+
+export type Topic = (typeof TOPICS)[number];
+
 /** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
+  /** Its group in the gallery. Every built-in case study has one. */
+  readonly teaches?: Topic;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];

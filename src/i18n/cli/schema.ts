@@ -323,6 +323,7 @@ export const systemDescriptions = {
   readings: 'Numbers of a run, by name.',
   variants: 'Changes to the scenario, by name, for claims and the grid.',
   grid: 'Strategies by variants; each cell shows these readings of its run.',
+  teaches: 'The group of the gallery that lists a built-in system.',
   preview: 'The run that a built-in system’s card plays.',
   claims: 'Ranges in which readings must lie.',
   text: 'Sentences by language and key. {name} stands for the value of a reading.',

@@ -1,6 +1,15 @@
 export const en = {
   title: 'Systems',
   lead: 'A database keeps more than money, and not everything needs the same mode.',
+  goToTopic: 'Go to a topic',
+  topics: {
+    partitions: { name: 'CP or AP?', gloss: 'What to give up in a network partition' },
+    staleness: { name: 'Stale reads', gloss: 'How old may an answer be?' },
+    conflicts: { name: 'Write conflicts', gloss: 'Two people change the same data' },
+    transactions: { name: 'Transactions', gloss: 'One order or payment, several services' },
+    overload: { name: 'Overload', gloss: 'More requests than the servers can take' },
+    operations: { name: 'Operations', gloss: 'Failover, migration and changing the mode' },
+  },
   here: 'on screen now',
   tries: 'Try it',
   ofSystem: (p: { name: string }) => `${p.name}: Try it`,

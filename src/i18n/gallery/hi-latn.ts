@@ -3,6 +3,15 @@ import type { GalleryMessages } from './en.ts';
 export const hiLatn: GalleryMessages = {
   title: 'Systems',
   lead: 'Database mein sirf paise nahi hote, aur har data ke liye ek hi mode theek nahi.',
+  goToTopic: 'Topic chuniye',
+  topics: {
+    partitions: { name: 'CP ya AP?', gloss: 'Network partition mein kya chhodein' },
+    staleness: { name: 'Stale reads', gloss: 'Jawab kitna purana chal sakta hai?' },
+    conflicts: { name: 'Write conflicts', gloss: 'Do users ek hi data badalte hain' },
+    transactions: { name: 'Transactions', gloss: 'Ek order ya payment, kai services' },
+    overload: { name: 'Overload', gloss: 'Servers ki capacity se zyada requests' },
+    operations: { name: 'Operations', gloss: 'Failover, migration aur mode badalna' },
+  },
   here: 'abhi screen par',
   tries: 'Try kijiye',
   ofSystem: (p) => `${p.name}: Try kijiye`,

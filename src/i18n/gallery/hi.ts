@@ -3,6 +3,15 @@ import type { GalleryMessages } from './en.ts';
 export const hi: GalleryMessages = {
   title: 'सिस्टम',
   lead: 'डेटाबेस में सिर्फ़ पैसे नहीं होते, और हर डेटा के लिए एक ही mode ठीक नहीं।',
+  goToTopic: 'विषय चुनिए',
+  topics: {
+    partitions: { name: 'CP या AP?', gloss: 'Network partition में क्या छोड़ें' },
+    staleness: { name: 'Stale read', gloss: 'जवाब कितना पुराना चल सकता है?' },
+    conflicts: { name: 'Write conflict', gloss: 'दो लोग एक ही डेटा बदलते हैं' },
+    transactions: { name: 'Transaction', gloss: 'एक ऑर्डर या पेमेंट, कई सर्विस' },
+    overload: { name: 'Overload', gloss: 'सर्वर की क्षमता से ज़्यादा request' },
+    operations: { name: 'Operations', gloss: 'Failover, migration और mode बदलना' },
+  },
   here: 'अभी स्क्रीन पर',
   tries: 'करके देखिए',
   ofSystem: (p) => `${p.name}: करके देखिए`,

@@ -6,6 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const CASSANDRA_INDIA: SystemRecord = {
   scenario: cassandraIndia,
+  teaches: 'conflicts',
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const MERGING: SystemRecord = {
   scenario: merging,
+  teaches: 'conflicts',
   variants: {
     likes: { only: { service: 'likes' } },
     list: { only: { service: 'shared' } },

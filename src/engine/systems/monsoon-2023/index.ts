@@ -6,6 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const MONSOON: SystemRecord = {
   scenario: monsoon,
+  teaches: 'operations',
   variants: {},
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
   claims: CLAIMS,

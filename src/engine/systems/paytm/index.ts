@@ -6,6 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const PAYTM: SystemRecord = {
   scenario: paytm,
+  teaches: 'conflicts',
   // A variant with only the wallet service, since cards and bank transfers (NEFT) do not depend on the wallet's
   // strategy.
   variants: { wallet: { only: { service: 'wallet' } } },

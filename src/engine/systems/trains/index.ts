@@ -15,6 +15,7 @@ const announce = (at: number, client: string, platform: number): Intervention =>
 
 export const TRAINS: SystemRecord = {
   scenario: trains,
+  teaches: 'partitions',
   variants: {
     whole: { timeline: [] },
     // Clients on both sides of the partition write the train's platform number.

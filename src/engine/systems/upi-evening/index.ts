@@ -10,6 +10,7 @@ const { pairs } = oneWayCutBlock(upiEvening, ANSWERS_LOST);
 
 export const UPI_EVENING: SystemRecord = {
   scenario: upiEvening,
+  teaches: 'overload',
   variants: {
     whole: { timeline: [] },
     'answers-lost': {

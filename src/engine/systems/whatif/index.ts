@@ -16,6 +16,7 @@ const leader = (host: string) => ({
 
 export const WHATIF: SystemRecord = {
   scenario: whatif,
+  teaches: 'partitions',
   variants: {
     cp: {},
     ap: { settings: [AP] },

@@ -27,10 +27,23 @@ const SIZE = { width: 320, height: 360 };
 /** Gap on each side of a cut, in per mille of the cable's length. */
 const GAP = 90;
 
+/** How long a thumbnail must stay in view before its preview starts, so that scrolling past starts no worker. */
+const SETTLE_MS = 400;
+
+/** A thumbnail is laid out when it first comes into view, and simulated only while it is in view. */
 export function Picture({ system }: { readonly system: SystemRecord }) {
-  const { scenario } = system;
   const place = useRef<HTMLSpanElement>(null);
-  const now = usePreview(system, useSeen(place));
+  const sight = useSight(place);
+  return (
+    <span className="gallery-picture" ref={place} aria-hidden="true">
+      {sight !== 'never' && <Thumbnail system={system} seen={sight === 'now'} />}
+    </span>
+  );
+}
+
+function Thumbnail({ system, seen }: { readonly system: SystemRecord; readonly seen: boolean }) {
+  const { scenario } = system;
+  const now = usePreview(system, seen);
   const atlas = useAtlas(scenario);
   const whole = useMemo(() => layOut(atlas, SIZE, [], 'phone'), [atlas]);
   const sight = useMapViewport(whole, WHOLE);
@@ -39,18 +52,16 @@ export function Picture({ system }: { readonly system: SystemRecord }) {
   const ids = useId();
   const { layout } = sight;
   return (
-    <span className="gallery-picture" ref={place} aria-hidden="true">
-      <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} preserveAspectRatio="xMidYMin meet">
-        <MapPatterns layout={layout} ids={ids} />
-        <MapLand layout={layout} washes={washes} half={false} ids={ids} />
-        {layout.cables.map((curve) => (
-          <Cable key={curve.fibre} curve={curve} cut={cuts.get(curve.fibre)} />
-        ))}
-        {boardsOf(layout, scenario, now).map((board) => (
-          <Copy key={board.host} board={board} />
-        ))}
-      </svg>
-    </span>
+    <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} preserveAspectRatio="xMidYMin meet">
+      <MapPatterns layout={layout} ids={ids} />
+      <MapLand layout={layout} washes={washes} half={false} ids={ids} />
+      {layout.cables.map((curve) => (
+        <Cable key={curve.fibre} curve={curve} cut={cuts.get(curve.fibre)} />
+      ))}
+      {boardsOf(layout, scenario, now).map((board) => (
+        <Copy key={board.host} board={board} />
+      ))}
+    </svg>
   );
 }
 
@@ -137,24 +148,36 @@ function Copy({ board: { at, text, x, width } }: { readonly board: Board }) {
   );
 }
 
-function useSeen(place: RefObject<Element | null>): boolean {
-  const [seen, setSeen] = useState(false);
+type Sight = 'never' | 'now' | 'earlier';
+
+/** When the element was in view. */
+function useSight(place: RefObject<Element | null>): Sight {
+  const [sight, setSight] = useState<Sight>('never');
   useEffect(() => {
     const element = place.current;
     if (!element) return undefined;
-    const observer = new IntersectionObserver((entries) =>
-      setSeen(entries.at(-1)?.isIntersecting ?? false),
-    );
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.at(-1)?.isIntersecting) setSight('now');
+      else setSight((before) => (before === 'never' ? before : 'earlier'));
+    });
     observer.observe(element);
     return () => observer.disconnect();
   }, [place]);
-  return seen;
+  return sight;
 }
 
 /** Animates a case study's thumbnail only while it is on screen (`seen`), and keeps the last frame otherwise. */
 function usePreview(system: SystemRecord, seen: boolean): Previewed | null {
   const still = useApp((state) => state.reducedMotion);
   const [now, setNow] = useState<Previewed | null>(null);
-  useEffect(() => (seen ? preview(system, still, setNow) : undefined), [system, seen, still]);
+  useEffect(() => {
+    if (!seen) return undefined;
+    let stop: (() => void) | undefined;
+    const timer = setTimeout(() => (stop = preview(system, still, setNow)), SETTLE_MS);
+    return () => {
+      clearTimeout(timer);
+      stop?.();
+    };
+  }, [system, seen, still]);
   return now;
 }

@@ -1,4 +1,5 @@
 import type { Try } from '../../../engine/internal.ts';
+import { mainService } from '../../../worker/shared/groups.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
@@ -32,6 +33,12 @@ export function SystemPanel() {
   return (
     <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
       <p>{system?.text['summary'] ?? system?.text['about']}</p>
+      {system?.text['why'] && (
+        <p className="second">
+          <strong>{words.rules[mainService(system.record.scenario).mode].term}.</strong>{' '}
+          {system.text['why']}
+        </p>
+      )}
       <p className="system-ways">
         <button type="button" className="link" onClick={() => openPanel('systems')}>
           {says.all}

@@ -1,10 +1,8 @@
-import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
-import type { SystemRecord, SystemText } from '../../../engine/internal.ts';
-import { mainService } from '../../../worker/shared/groups.ts';
+import { BUILT_IN_SYSTEMS, TOPICS } from '../../../engine/internal.ts';
+import type { SystemRecord, SystemText, Topic } from '../../../engine/internal.ts';
 import { SCRIPTED } from '../../../store/run/systems.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
-import { modeLabelsIn } from '../../../i18n/protocols/index.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
@@ -28,19 +26,47 @@ const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (l
   return { ...says, texts };
 };
 
+const GROUPS = TOPICS.map((topic) => ({
+  topic,
+  systems: BUILT_IN_SYSTEMS.filter(({ teaches }) => teaches === topic),
+})).filter(({ systems }) => systems.length > 0);
+
+const headingId = (topic: Topic): string => `gallery-${topic}`;
+
+/** Not a link to a fragment, because the address's fragment holds the run. */
+function goTo(topic: Topic): void {
+  const heading = document.getElementById(headingId(topic));
+  heading?.focus({ preventScroll: true });
+  heading?.scrollIntoView();
+}
+
 export function SystemsPanel() {
   const says = usePanelChunk(loadWithMaps);
   return (
     says && (
       <Panel title={says.title}>
         <p className="second">{says.lead}</p>
-        <ul className="plain-list gallery">
-          {BUILT_IN_SYSTEMS.map((system) => (
-            <li key={system.scenario.name}>
-              <Card says={says} system={system} text={says.texts[system.scenario.name]!} />
-            </li>
+        <nav className="gallery-topics" aria-label={says.goToTopic}>
+          {GROUPS.map(({ topic }) => (
+            <button key={topic} type="button" onClick={() => goTo(topic)}>
+              {says.topics[topic].name}
+            </button>
           ))}
-        </ul>
+        </nav>
+        {GROUPS.map(({ topic, systems }) => (
+          <div key={topic} className="gallery-group">
+            <h3 id={headingId(topic)} tabIndex={-1}>
+              {says.topics[topic].name} <small>{says.topics[topic].gloss}</small>
+            </h3>
+            <ul className="plain-list gallery" aria-labelledby={headingId(topic)}>
+              {systems.map((system) => (
+                <li key={system.scenario.name}>
+                  <Card says={says} system={system} text={says.texts[system.scenario.name]!} />
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
         <h3>{says.scripted}</h3>
         {SCRIPTED.map((name) => (
           <Scripted key={name} name={name} text={says.texts[name]!} />
@@ -63,16 +89,17 @@ function Card(props: {
   readonly text: SystemText;
 }) {
   const { says, system, text } = props;
-  const { app, language } = useShell();
+  const { app } = useShell();
   const { scenario } = system;
   const here = useApp(
     (state) => state.openingStep === null && state.run.scenario === scenario.name,
   );
-  const { name, about, why } = text;
+  const { name, about } = text;
   return (
     <button
       type="button"
       className="gallery-card"
+      data-system={scenario.name}
       aria-current={here ? 'true' : undefined}
       onClick={() => openSystem(app, scenario.name)}
     >
@@ -82,10 +109,7 @@ function Card(props: {
           {name}
           {here && <em> · {says.here}</em>}
         </b>
-        <span>{about}</span>
-        <small>
-          <strong>{modeLabelsIn(language)[mainService(scenario).mode].term}.</strong> {why}
-        </small>
+        <small>{about}</small>
       </span>
     </button>
   );

@@ -1,0 +1,3 @@
+export const endings = {
+  evening: /^Were Pending: 1\d\d\. Paid since: [1-9].* No rupee was created or lost/,
+};
