@@ -105,7 +105,7 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
 
 const HOST_CODES = { crash: 3, restart: 4, pause: 12, resume: 13 } as const;
 const PAIR_KINDS = ['block', 'unblock', 'hold', 'release'] as const;
-const SET_KINDS: readonly SetWhat[] = ['loss', 'extra', 'disk'];
+const SET_KINDS: readonly SetWhat[] = ['loss', 'extra', 'disk', 'rate'];
 const MESSAGE_ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
 const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
 
@@ -117,6 +117,7 @@ function packSet(
   const target = parseSetPath(path);
   if (!target) throw new Error(`${path} cannot be set`);
   const { what, id } = target;
+  if (what === 'rate') return [15, SET_KINDS.indexOf(what), value];
   const index = what === 'disk' ? hostAt(id) : fibreAt(id);
   const whole = what === 'loss' ? Math.round(value * SHARES) : value;
   return [15, SET_KINDS.indexOf(what), index, whole];
@@ -299,7 +300,7 @@ function unpackFault(
     case 15: {
       const what = SET_KINDS[reader.next()];
       if (what === undefined) return null;
-      const id = reader.idOf(what === 'disk' ? hosts : fibres);
+      const id = what === 'rate' ? '' : reader.idOf(what === 'disk' ? hosts : fibres);
       const value = what === 'loss' ? reader.next() / SHARES : reader.next();
       return { kind: 'set', at, path: setPath({ what, id }), value };
     }

@@ -9,18 +9,36 @@ import type { Transit } from './transit.ts';
 interface Waiting {
   readonly transit: Transit;
   readonly micros: Micros;
+  readonly isRequest: boolean;
 }
+
+/** The requests that a full queue has refused, and the time of the latest. */
+export interface Rejections {
+  readonly count: number;
+  readonly lastAt: Micros;
+}
+
+export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
+
+/** The bound on all inputs of a queue whose own bound counts only requests. */
+const INPUTS_MAX = 10_000;
 
 export class HostQueue {
   /** Maximum number of waiting inputs, excluding the one in service. */
   private readonly bound: number;
+  /** If true, the bound counts and refuses only requests, so that work which has begun can finish. */
+  private readonly countsRequests: boolean;
+  rejections = NO_REJECTIONS;
   /** In arrival order; the first is in service. */
-  private waiting: readonly Waiting[] = [];
+  private waiting: Waiting[] = [];
+  /** Number of requests among them, excluding one in service. */
+  private requests = 0;
   /** Time at which the input in service finishes; Infinity if idle. */
   private endsAt: Micros = Infinity;
 
-  constructor(bound: number) {
+  constructor(bound: number, countsRequests = false) {
     this.bound = bound;
+    this.countsRequests = countsRequests;
   }
 
   /** Number of inputs, including the one in service. */
@@ -29,39 +47,48 @@ export class HostQueue {
   }
 
   /** Enqueues an input. Returns its finish time if service starts now, Infinity if it waits, null if full. */
-  offer(now: Micros, transit: Transit, micros: Micros): Micros | null {
-    if (this.waiting.length > this.bound) return null;
-    this.waiting = [...this.waiting, { transit, micros }];
+  offer(now: Micros, transit: Transit, micros: Micros, isRequest: boolean): Micros | null {
+    const { length } = this.waiting;
+    const isFull = this.countsRequests
+      ? length > INPUTS_MAX || (isRequest && length > 0 && this.requests >= this.bound)
+      : length > this.bound;
+    if (isFull) {
+      if (isRequest) this.rejections = { count: this.rejections.count + 1, lastAt: now };
+      return null;
+    }
+    this.waiting.push({ transit, micros, isRequest });
+    if (isRequest) this.requests++;
     return this.waiting.length === 1 ? this.begin(now) : Infinity;
   }
 
   /** Finishes the input due at `now`. Returns it with the next finish time, or null if the event is stale. */
   end(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
-    const [first, ...rest] = this.waiting;
+    const [first] = this.waiting;
     if (this.endsAt !== now || !first) return null;
-    this.waiting = rest;
+    this.waiting.shift();
     return { done: first.transit, nextAt: this.begin(now) };
   }
 
   clear(): readonly Transit[] {
     const transits = this.waiting.map(({ transit }) => transit);
     this.waiting = [];
+    this.requests = 0;
     this.endsAt = Infinity;
     return transits;
   }
 
   clone(): HostQueue {
-    const copy = new HostQueue(this.bound);
-    copy.waiting = this.waiting.map(({ transit, micros }) => ({
-      transit: transit.clone(),
-      micros,
-    }));
+    const copy = new HostQueue(this.bound, this.countsRequests);
+    copy.waiting = this.waiting.map((one) => ({ ...one, transit: one.transit.clone() }));
+    copy.requests = this.requests;
+    copy.rejections = this.rejections;
     copy.endsAt = this.endsAt;
     return copy;
   }
 
   private begin(now: Micros): Micros {
     const first = this.waiting[0];
+    if (first?.isRequest) this.requests--;
     this.endsAt = first ? now + first.micros : Infinity;
     return this.endsAt;
   }

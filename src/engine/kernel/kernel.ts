@@ -8,6 +8,7 @@ import type { ClientId, Micros, Request } from '../model.ts';
 import { Core, EVENT, eventKindOf, eventIndexOf } from './core.ts';
 import { attemptCause, KeyedRandom } from './random.ts';
 import { DeliveryFilter } from './delivery-filter.ts';
+import type { Rejections } from './host-queue.ts';
 import type { Interception, InterceptionPort } from './interception.ts';
 import { Transport } from './transport.ts';
 import type { HostPair, PairFault } from './pairs.ts';
@@ -27,6 +28,7 @@ const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][
   'loss',
   'extra',
   'disk',
+  'rate',
 ];
 const MILLION = 1_000_000;
 
@@ -118,6 +120,11 @@ export class Kernel implements ClientOut {
   /** For each host, the number of inputs queued or in service. */
   get queues(): readonly number[] {
     return this.members.queues;
+  }
+
+  /** For each host, the requests that its full queue has refused. */
+  get rejections(): readonly Rejections[] {
+    return this.members.rejections;
   }
 
   /** Message counts so far, including messages between clients and replicas. */
@@ -371,6 +378,7 @@ export class Kernel implements ClientOut {
     // The trace hashes only integers, so scale up the value, which may be a fraction.
     core.trace.whole(Math.round(value * MILLION));
     if (what === 'disk') this.members.slowDisk(index, value);
+    else if (what === 'rate') this.clients.setAdmissionRate(core.now, value, this);
     else this.transport.set(index, what, value);
   }
 }

@@ -93,6 +93,8 @@ export interface ClientPort {
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
+  /** Sets how many requests a second the waiting room lets in; 0 lifts the limit. */
+  setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
   /** Applies a `move` intervention: the client is now at `place` and sends requests to this replica. */
   move(
     client: ClientId,

@@ -7,7 +7,8 @@ import { uniformInteger, hashText, mixHash, purpose, timerCause } from './random
 import { Effects } from './effects.ts';
 import type { HostPort, Note } from './effects.ts';
 import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
-import { HostQueue } from './host-queue.ts';
+import { HostQueue, NO_REJECTIONS } from './host-queue.ts';
+import type { Rejections } from './host-queue.ts';
 import { isClientLeg } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
@@ -28,6 +29,12 @@ const SWITCH = hashText('switch');
 const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
+
+/** True for a client's request, also when another replica forwards it. */
+const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
+  isClientLeg(transit)
+    ? transit.kind === 'request'
+    : Boolean(protocol.refusal?.(transit.payload as ProtocolTypes['Message']));
 
 export class Replicas implements HostPort {
   readonly all: readonly Replica[];
@@ -100,6 +107,10 @@ export class Replicas implements HostPort {
     return this.hostQueues.map((hostQueue) => hostQueue?.length ?? 0);
   }
 
+  get rejections(): readonly Rejections[] {
+    return this.hostQueues.map((hostQueue) => hostQueue?.rejections ?? NO_REJECTIONS);
+  }
+
   receive(transit: Transit): void {
     const replica = this.all[transit.to]!;
     const { from } = transit;
@@ -108,7 +119,7 @@ export class Replicas implements HostPort {
     const hostQueue = this.hostQueues[replica.host];
     const micros = hostQueue ? this.serviceMicros(replica, transit) : 0;
     if (!hostQueue || micros === 0) return this.take(replica, transit);
-    const endsAt = hostQueue.offer(this.core.now, transit, micros);
+    const endsAt = hostQueue.offer(this.core.now, transit, micros, isRequest(replica, transit));
     if (endsAt === null) this.outbox.refuse(replica, transit, 'overload');
     else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT.served, replica.host);
   }
@@ -154,9 +165,12 @@ export class Replicas implements HostPort {
     return protocol.serviceMicros(transit.payload as ProtocolTypes['Message'], unit);
   }
 
-  private hostQueueOf(replicas: readonly Replica[], { queue }: HostSpec): HostQueue | null {
+  private hostQueueOf(
+    replicas: readonly Replica[],
+    { queue, queueCounts }: HostSpec,
+  ): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.units[slot]! > 0);
-    return takesTime ? new HostQueue(queue ?? QUEUE) : null;
+    return takesTime ? new HostQueue(queue ?? QUEUE, queueCounts === 'requests') : null;
   }
 
   timerEvent(named: number): void {

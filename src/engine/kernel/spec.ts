@@ -45,6 +45,7 @@ export interface HostSpec {
   readonly clockDrift?: number;
   /** Capacity of the input queue for replicas with a service time. Defaults to 32. */
   readonly queue?: number;
+  readonly queueCounts?: 'inputs' | 'requests';
 }
 
 export interface AccessSpec {
@@ -90,8 +91,8 @@ export type ResolvedIntervention =
   | {
       readonly kind: 'set';
       readonly at: Micros;
-      readonly what: 'loss' | 'extra' | 'disk';
-      /** Index of the link, or of the host for `disk`. */
+      readonly what: 'loss' | 'extra' | 'disk' | 'rate';
+      /** Index of the link, or of the host for `disk`. 0 for the waiting room's `rate`. */
       readonly index: number;
       readonly value: number;
     }

@@ -112,6 +112,13 @@ export function discrepancies(
   return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
 }
 
+function posted(run: Simulation, filter: Filter): Operations {
+  const taken = booksIn(run).flatMap(({ booked }) =>
+    [...booked].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
+  );
+  return among(run, filter, taken);
+}
+
 /** The measures that work only if the simulation was created with the `measured` option. */
 export const OBSERVED: readonly Measure[] = [
   'violations',
@@ -262,8 +269,10 @@ export const MEASURES: {
   completionTime(run, filter) {
     const { flows } = run;
     const open = new Set(openIn(run).map(({ id }) => id));
-    const endOf = ({ id }: OperationRecord): Micros =>
-      Math.max(0, ...(flows?.way(id) ?? []).map(({ answer }) => answer?.at ?? 0));
+    const endOf = (one: OperationRecord): Micros => {
+      if (!flows) return isServed(one) ? one.finishedAt : 0;
+      return Math.max(0, ...flows.way(one.id).map(({ answer }) => answer?.at ?? 0));
+    };
     const ended = selectOperations(run, filter).filter(
       (one) => !open.has(one.id) && endOf(one) > 0,
     );
@@ -290,12 +299,16 @@ export const MEASURES: {
     return result(alike.length);
   },
 
-  posted(run, filter) {
-    const taken = booksIn(run).flatMap(({ booked }) =>
-      [...booked].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
-    );
-    return counted(among(run, filter, taken));
+  posted: (run, filter) => counted(posted(run, filter)),
+  repeatedDebits(run, filter) {
+    const debitedOnce = new Set<number>();
+    const repeated = posted(run, filter).filter(({ id }) => {
+      const request = run.firstTry(id) ?? id;
+      return debitedOnce.has(request) || !debitedOnce.add(request);
+    });
+    return counted(repeated);
   },
+  waiting: (run) => result(run.congestion.waiting),
   discrepancies(run, filter) {
     const { found, operations } = discrepancies(run, filter);
     return { value: found.length, operations };

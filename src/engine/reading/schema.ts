@@ -74,6 +74,7 @@ const filter = {
   calls: optional(listSchema(word, LIMITS.settings, 1)),
   offline: optional(v.boolean()),
   minority: optional(v.boolean()),
+  retried: optional(v.boolean()),
 };
 const kind = optional(
   v.picklist(['overdraft', 'lost', 'declined', 'unposted', 'unacknowledged', 'late']),
@@ -114,6 +115,7 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   moneyInTransit: {},
   cancelledCreditSpent: {},
   partitionTime: {},
+  waiting: {},
   breaches: { invariant: v.picklist(COUNTED_INVARIANTS) },
   convergenceTime: { since: moment },
   elapsed: { since: moment },

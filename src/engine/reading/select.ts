@@ -58,6 +58,8 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
       (!operation || (one.op.f === 'read') === (operation === 'read')) &&
       (!filter.change || (one.op.f === 'update' && one.op.change.kind === filter.change)) &&
       (filter.manual === undefined || one.byHand === filter.manual) &&
+      (filter.retried === undefined ||
+        (simulation.firstTry(one.id) !== undefined) === filter.retried) &&
       (!outcome || one.outcome === outcome) &&
       (!reason || one.why === reason) &&
       (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&

@@ -50,6 +50,8 @@ export interface Filter extends ReplicaFilter {
   readonly offline?: boolean;
   /** Sent to a host on a partition side without a majority of all hosts. */
   readonly minority?: boolean;
+  /** Part of a request whose first try was not answered, and which its client's `retry` policy repeats. */
+  readonly retried?: boolean;
 }
 
 /** The measures that take a `Filter` and nothing else. */
@@ -75,6 +77,7 @@ export const OPERATION_MEASURES = [
   'pending',
   'posted',
   'resolutionTime',
+  'repeatedDebits',
 ] as const;
 
 /** The invariants that the `breaches` measure counts. Account invariants have their own measures. */
@@ -107,6 +110,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   covered: KeyFilter;
   postingDelay: KeyFilter;
   partitionTime: unknown;
+  waiting: unknown;
   moneyCreated: unknown;
   moneyInTransit: unknown;
   cancelledCreditSpent: unknown;

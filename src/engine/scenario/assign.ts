@@ -12,8 +12,9 @@ const THINGS: Partial<Record<string, string>> = {
 };
 
 /**
- * Sets one field. A path segment is a field name, a list index or an item's `id` (`fibres.harbour.loss`). Creates
- * missing objects on the way; the schema validates the result later.
+ * Sets one field. A path segment is a field name, a list index or an item's `id` (`fibres.harbour.loss`). An id
+ * that ends in `*` stands for all that begin so. Creates missing objects on the way; the schema validates the result
+ * later.
  */
 export function assign(
   root: object,
@@ -23,6 +24,11 @@ export function assign(
   const segments = path.split('.');
   let at = root as Record<string, unknown>;
   for (const [depth, segment] of segments.entries()) {
+    const group = Array.isArray(at) ? idsByPrefix(at, segment) : [];
+    if (group.length > 0) {
+      const problems = group.map((id) => assign(root, segments.with(depth, id).join('.'), value));
+      return problems.find((problem) => problem !== null) ?? null;
+    }
     const name = Array.isArray(at) ? indexIn(at, segment) : segment;
     const what = depth === 1 ? THINGS[segments[0]!] : undefined;
     if (what !== undefined && (name === null || !Object.hasOwn(at, name))) {
@@ -44,6 +50,7 @@ export function assign(
   return refused('unknown-field', path);
 }
 
+/** For a path with `*`, the value of the first item that it stands for. */
 export function valueAt(root: object, path: string): unknown {
   let at: unknown = root;
   for (const segment of path.split('.')) {
@@ -54,8 +61,19 @@ export function valueAt(root: object, path: string): unknown {
   return at;
 }
 
+/** The items that `prefix-*` stands for, each by its id. Empty for any other segment. */
+function idsByPrefix(list: readonly unknown[], segment: string): string[] {
+  if (!segment.endsWith('*')) return [];
+  const ids = list.map((item) => (item as { id?: unknown } | null)?.id);
+  return ids.filter(
+    (id): id is string =>
+      typeof id === 'string' && /^[\w-]+$/.test(id) && id.startsWith(segment.slice(0, -1)),
+  );
+}
+
 function indexIn(list: readonly unknown[], segment: string): string | null {
-  const byId = list.findIndex((item) => (item as { id?: unknown } | null)?.id === segment);
+  const [id = segment] = idsByPrefix(list, segment);
+  const byId = list.findIndex((item) => (item as { id?: unknown } | null)?.id === id);
   if (byId >= 0) return String(byId);
   return /^\d{1,4}$/.test(segment) && Number(segment) < list.length ? segment : null;
 }

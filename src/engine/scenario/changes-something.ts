@@ -31,7 +31,7 @@ export function changesSomething(
     case 'skew':
       return changesHost(act, kernel);
     case 'set':
-      return act.value !== settingOf(kernel, act);
+      return act.value !== settingOf(kernel, clients, act);
     case 'storm':
       return act.fibres.some((fibre) => {
         const { stormUntil } = kernel.fibre(fibre);
@@ -53,7 +53,7 @@ export function changesSomething(
     case 'answer':
       return kernel.touched?.changes(act) ?? false;
     case 'invoke':
-      return clients.openOperation(act.client) === null;
+      return clients.acceptsRequest(act.client);
   }
 }
 
@@ -88,7 +88,8 @@ function changesHost(
   }
 }
 
-function settingOf(kernel: Kernel, { what, index }: Of<'set'>): number {
+function settingOf(kernel: Kernel, clients: SimulatedClients, { what, index }: Of<'set'>): number {
+  if (what === 'rate') return clients.room.rate;
   if (what === 'disk') return kernel.host(index).diskExtra;
   return kernel.fibre(index)[what];
 }

@@ -19,7 +19,7 @@ export function checkClients(scenario: Scenario, names: ScenarioIds): Validation
     if (problem) return problem;
     const schedule = scheduleOf(scenario, client);
     if (schedule === undefined) continue;
-    operations += arrivals(scenario, schedule);
+    operations += arrivals(scenario, schedule) * triesAt(scenario.services[client.service]!);
     if (operations > LIMITS.operations) {
       const field = client.workload ? 'workload' : 'follows';
       const parameters = { limit: LIMITS.operations, of: 'operations' };
@@ -28,6 +28,8 @@ export function checkClients(scenario: Scenario, names: ScenarioIds): Validation
   }
   return null;
 }
+
+const triesAt = ({ retry }: ServiceSettings): number => 1 + (retry?.backoff.length ?? 0);
 
 /** The workload that drives a client: its own, or that of the client it follows. */
 export function scheduleOf(
@@ -143,7 +145,8 @@ function checkCrowdSize(
     const schedule = scheduleOf(scenario, client);
     return sum + (schedule ? arrivals(scenario, schedule) : 0);
   }, 0);
-  const each = arrivals(scenario, crowd);
+  const each =
+    arrivals(scenario, crowd) * triesAt(scenario.services[crowdService(scenario, crowd)]!);
   if (operations + crowd.size * each <= LIMITS.operations) return null;
   const served = Math.max(0, Math.floor((LIMITS.operations - operations) / each));
   return refused('too-large', 'crowd.size', { limit: served, of: 'here' });

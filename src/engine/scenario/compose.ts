@@ -130,6 +130,14 @@ class Composed implements Simulation {
   get queues(): readonly number[] {
     return this.kernel.queues;
   }
+  get congestion(): Simulation['congestion'] {
+    const { room, retrying } = this.clients;
+    const { rate, waiting, clients: waitingClients } = room;
+    return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying };
+  }
+  firstTry(id: OperationId): OperationId | undefined {
+    return this.clients.firstTries.get(id);
+  }
   get cuts(): readonly number[] {
     return this.kernel.cuts;
   }
@@ -392,6 +400,7 @@ export function composeSimulation(
     ...(options.trace && { trace: options.trace }),
   });
   const simulation = new Composed(run, scenario, kernel, parts);
+  kernel.clients.setAdmissionRate(0, scenario.waitingRoom?.rate ?? 0, kernel);
   kernel.start();
   return simulation;
 }

@@ -108,7 +108,8 @@ function checkSet(
   }
   const [known, what] =
     target.what === 'disk' ? ([names.hosts, 'host'] as const) : ([names.fibres, 'fibre'] as const);
-  if (!known.has(target.id)) return unknown(what, target.id, `${path}.path`);
+  if (target.what !== 'rate' && !known.has(target.id))
+    return unknown(what, target.id, `${path}.path`);
   const expected = misfit(target.what, value);
   if (expected === null) return null;
   return refused('out-of-range', `${path}.value`, { expected, received: value });
@@ -145,6 +146,10 @@ function misfit(what: SetWhat, value: number): string | null {
   if (what === 'loss') {
     const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
     return isShare ? null : 'share';
+  }
+  if (what === 'rate') {
+    if (!Number.isInteger(value)) return 'integer';
+    return value < 0 ? '>=0' : value > LIMITS.rate ? `<=${LIMITS.rate}` : null;
   }
   const isDelay = Number.isInteger(value) && value >= 0 && value <= LIMITS.latency;
   return isDelay

@@ -118,6 +118,7 @@ function resolveSet(
   const target = parseSetPath(path);
   if (!target) throw new UnknownName(path);
   const { what, id } = target;
+  if (what === 'rate') return { kind: 'set', at, what, index: 0, value };
   const index = position(what === 'disk' ? scenario.hosts : scenario.fibres, id);
   return { kind: 'set', at, what, index, value };
 }

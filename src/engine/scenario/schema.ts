@@ -29,7 +29,7 @@ import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
 import { checkStrategies } from './strategies.ts';
 import type { ClientRequest, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
-import { workload } from './workload-schema.ts';
+import { retry, workload } from './workload-schema.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
 const at = micros(1, LIMITS.duration);
@@ -77,6 +77,7 @@ const host = v.strictObject({
   clockDrift: v.exactOptional(micros(-LIMITS.drift, LIMITS.drift)),
   serviceMicros: v.exactOptional(micros(0, LIMITS.service)),
   queue: v.exactOptional(integer(0, LIMITS.queue)),
+  queueCounts: v.exactOptional(v.picklist(['inputs', 'requests'])),
 });
 
 export const mode = v.picklist(MODES);
@@ -121,6 +122,7 @@ const service = v.strictObject({
       most: integer(1, LIMITS.checks),
     }),
   ),
+  retry: v.exactOptional(retry),
   read: v.exactOptional(levelOrCount),
   write: v.exactOptional(levelOrCount),
   quorum: v.exactOptional(v.picklist(['strict', 'sloppy'])),
@@ -297,6 +299,7 @@ export const scenarioSchema = v.strictObject({
   services: v.pipe(v.record(word, service), v.minEntries(1, 'some'), v.maxEntries(LIMITS.services)),
   clients: listSchema(client, LIMITS.clients),
   crowd: v.exactOptional(crowd),
+  waitingRoom: v.exactOptional(v.strictObject({ rate: integer(0, LIMITS.rate) })),
   cuts: v.exactOptional(listSchema(namedCut, LIMITS.cuts), []),
   timeline: v.exactOptional(listSchema(timelineEntry, LIMITS.timeline), []),
   invariants: v.exactOptional(listSchema(invariant, INVARIANTS.length)),

@@ -1,19 +1,22 @@
 /**
  * What a `set` intervention changes: a link's `loss` (a probability with at most six decimals), or a link's
- * `extra` latency or a host's `disk` delay (whole microseconds).
+ * `extra` latency or a host's `disk` delay (whole microseconds), or the waiting room's `rate` (requests a second).
  */
-export type SetWhat = 'loss' | 'extra' | 'disk';
+export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {
   readonly what: SetWhat;
-  /** The link's id, or the host's id for `disk`. */
+  /** The link's id, or the host's id for `disk`. Empty for `rate`. */
   readonly id: string;
 }
 
 /** Factor by which a `loss` probability is multiplied in share links, which carry only integers. */
 export const SHARES = 1_000_000;
 
-/** Parses `fibres.ID.loss`, `fibres.ID.extra` or `hosts.ID.disk`. Returns null for any other path. */
+const RATE = 'waitingRoom.rate';
+
+/** Parses `fibres.ID.loss`, `fibres.ID.extra`, `hosts.ID.disk` or `waitingRoom.rate`; null for any other path. */
 export function parseSetPath(path: string): SetTarget | null {
+  if (path === RATE) return { what: 'rate', id: '' };
   const [, fibre, what, host] =
     /^(?:fibres\.([\w-]+)\.(loss|extra)|hosts\.([\w-]+)\.disk)$/.exec(path) ?? [];
   if (fibre !== undefined) return { what: what === 'loss' ? 'loss' : 'extra', id: fibre };
@@ -21,5 +24,6 @@ export function parseSetPath(path: string): SetTarget | null {
 }
 
 export function setPath({ what, id }: SetTarget): string {
+  if (what === 'rate') return RATE;
   return what === 'disk' ? `hosts.${id}.disk` : `fibres.${id}.${what}`;
 }

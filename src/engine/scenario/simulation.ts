@@ -8,6 +8,7 @@ import type { Moments } from '../event-log/moments.ts';
 import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
+import type { Rejections } from '../kernel/host-queue.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
 import type { PartMeasures } from './deprecated-bill.ts';
 import type { KeySubset } from '../measure/key-subset.ts';
@@ -70,6 +71,18 @@ export interface HostFault {
   readonly clockOffset: Micros;
   /** Extra latency of each disk sync, in microseconds. */
   readonly diskExtra: Micros;
+}
+
+/** Where requests wait or are turned away before a replica processes them. */
+export interface Congestion {
+  /** For each host, the requests that its full queue has refused. */
+  readonly rejections: readonly Rejections[];
+  /** The waiting room: requests let in per second (0 means no limit), how many wait, and their clients. */
+  readonly rate: number;
+  readonly waiting: number;
+  readonly waitingClients: readonly ClientId[];
+  /** The clients whose first try was not answered, and who have not finished trying. */
+  readonly retrying: readonly ClientId[];
 }
 
 export interface Simulation {
@@ -153,6 +166,9 @@ export interface Simulation {
   flights(recentDeaths: Micros): readonly Flight[];
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
+  readonly congestion: Congestion;
+  /** The id of the first try of this operation's request; undefined if that request was never retried. */
+  firstTry(id: OperationId): OperationId | undefined;
   /** Position of each link's cut in per mille, or -1 if intact. Indexed like scenario.fibres. */
   readonly cuts: readonly number[];
   /** Active faults other than link cuts and crashes. */

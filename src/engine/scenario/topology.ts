@@ -137,13 +137,16 @@ function networkOf(
 export function buildTopology(scenario: Scenario, seed: number, parts: EngineParts): Topology {
   const siteIndex = indexOf(scenario.sites);
   const hostIndex = indexOf(scenario.hosts);
-  const hosts = scenario.hosts.map(({ site, disk, clockOffset, clockDrift, queue }) => ({
-    site: siteIndex(site),
-    disk: disk ?? null,
-    clockOffset: clockOffset ?? 0,
-    ...(clockDrift !== undefined && { clockDrift }),
-    ...(queue !== undefined && { queue }),
-  }));
+  const hosts = scenario.hosts.map(
+    ({ site, disk, clockOffset, clockDrift, queue, queueCounts }) => ({
+      site: siteIndex(site),
+      disk: disk ?? null,
+      clockOffset: clockOffset ?? 0,
+      ...(clockDrift !== undefined && { clockDrift }),
+      ...(queue !== undefined && { queue }),
+      ...(queueCounts && { queueCounts }),
+    }),
+  );
   const resolved = resolveServices(scenario, parts.rules);
   const services = resolved.map((service, index) =>
     serviceSpec(service, index, scenario, seed, parts),
@@ -168,7 +171,9 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
     const service = serviceIndex(client.service);
     const host = hostIndex(client.host);
     const slot = slots.findIndex((each) => each.service === service && each.host === host);
+    const { retry } = scenario.services[client.service]!;
     return {
+      ...(retry && { retry }),
       ...(mergedWrites[service]!.size > 0 && { mergedWrites: mergedWrites[service]! }),
       place: siteIndex(client.site),
       service: client.service,

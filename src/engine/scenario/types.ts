@@ -8,6 +8,7 @@ import type { InvariantName } from '../measure/invariants.ts';
 import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
+import type { RetryPolicy } from '../workload/retry.ts';
 import type { KeySettings } from './key-schema.ts';
 
 export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
@@ -79,6 +80,8 @@ export interface Host {
   serviceMicros?: Micros;
   /** Maximum number of queued inputs; further ones are rejected with `overload`. Default 32. */
   queue?: number;
+  /** With `requests`, `queue` counts and rejects only client requests, never replication. Default `inputs`. */
+  queueCounts?: 'inputs' | 'requests';
 }
 
 /** Protocol-specific settings are nested under the protocol's name. */
@@ -96,6 +99,8 @@ export interface ServiceSettings extends ProtocolSettings {
   keys?: Record<Key, KeySettings>;
   /** How clients poll the status of a pending payment. Undefined means that they check only when the user asks. */
   checks?: Checks;
+  /** How its clients try again after a refusal or timeout. Each try has a deadline of its own. */
+  retry?: RetryPolicy;
   /** `read`, `write`, `quorum` and `readRepair` override the mode's preset. */
   read?: ConsistencyLevelName | number;
   write?: ConsistencyLevelName | number;
@@ -251,6 +256,8 @@ export interface Scenario {
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
   crowd?: Crowd;
+  /** One queue in front of all clients, which lets in `rate` requests a second. 0 or absent means no limit. */
+  waitingRoom?: { rate: number };
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
@@ -318,7 +325,7 @@ export type Intervention =
   | { kind: 'skew'; at: Micros; host: string; offset: Micros }
   /**
    * Sets `fibres.ID.loss` (0..1), `fibres.ID.extra` (µs added one way) or `hosts.ID.disk` (µs added per sync).
-   * Affects only messages and syncs that start later.
+   * Affects only messages and syncs that start later. `waitingRoom.rate` opens the waiting room, or with 0 lifts it.
    */
   | { kind: 'set'; at: Micros; path: string; value: number }
   /** The links get 3 times the latency and 5% more loss. They also flap, losing messages while down. */

@@ -2,6 +2,11 @@ import * as v from 'valibot';
 import { integer, key, listSchema, micros, number, timer } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 
+export const retry = v.strictObject({
+  backoff: listSchema(micros(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff),
+  id: v.picklist(['same', 'new']),
+});
+
 export const workload = v.strictObject({
   kind: v.literal('open-loop'),
   gapMin: timer,

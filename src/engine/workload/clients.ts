@@ -1,7 +1,7 @@
 /**
  * Simulated clients, driven either by interventions or by open-loop workloads. They send requests, wait until a
  * deadline, retry definite failures and record the history as clients see it. An operation has one id and one
- * interval, including its retries.
+ * interval, including its retries, unless its `retry` policy asks for a new id.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
@@ -17,10 +17,16 @@ import type {
   Reply,
   Replacement,
 } from '../model.ts';
+import { ByOperation } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
 import { uniformInteger } from '../kernel/random.ts';
+import { ADMIT, ALARMS, NOTHING_SHOWN, tokenOf } from './client-state.ts';
+import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
+import { withJitter } from './retry.ts';
+import type { RetryPolicy } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoop } from './schedule.ts';
+import { WaitingRoom } from './waiting-room.ts';
 
 /** A client's settings, with ids resolved to indexes. */
 export interface ClientConfig {
@@ -35,6 +41,7 @@ export interface ClientConfig {
   readonly retries: number;
   /** Timeout after which an unanswered request is resent. Counts against `retries`. */
   readonly retryAfter?: Micros;
+  readonly retry?: RetryPolicy;
   readonly workload?: OpenLoop;
   /** Keys for which a write is sent as an `add`, so that it merges. */
   readonly mergedWrites?: ReadonlySet<Key>;
@@ -59,44 +66,11 @@ function operationOf(manual: ManualRequest): Operation {
     : { f: 'update', key, change };
 }
 
+const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
+/** More than the attempts of one try, so that each attempt of each try has random delays of its own. */
+const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
-
-interface OpenOperation {
-  readonly id: OperationId;
-  readonly ordinal: number;
-  readonly op: Operation;
-  readonly shown: Content | undefined;
-  readonly deadline: Micros;
-  /** Attempts sent so far, and how many of them were definitely refused. */
-  attempts: number;
-  refused: number;
-  /** Time of the next attempt; Infinity means never. */
-  againAt: Micros;
-}
-
-const NOTHING_SHOWN: ClientState['shown'] = {};
-
-interface ClientState {
-  /** The next operation ordinal. Counts both manual and workload operations. */
-  ordinal: number;
-  /** Number of workload operations so far. `nextAt` is the time of the next one. */
-  arrivals: number;
-  nextAt: Micros;
-  /** Jepsen-style process number, replaced after each unknown outcome. */
-  process: number;
-  open: OpenOperation | null;
-  /** The client's current site and coordinator. Changed by a `move` intervention. */
-  place: number;
-  slot: Slot;
-  replica: ReplicaId;
-  /** The last content seen for each key with structured data. Replaced, never mutated. */
-  shown: Readonly<Record<Key, Content>>;
-}
-
-type Alarm = 'arrival' | 'deadline' | 'retry';
-const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
-const tokenOf = (alarm: Alarm, ordinal: number): number => ordinal * 3 + ALARMS.indexOf(alarm);
 
 /** The structured content in a reply (the value written or read), or null for a plain number. */
 const contentIn = ({ seen, data, is }: Reply): Content | null => {
@@ -107,6 +81,9 @@ const contentIn = ({ seen, data, is }: Reply): Content | null => {
 export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
+  readonly room: WaitingRoom<QueuedRequest>;
+  /** For each operation of a request whose first try was not answered, the id of that first try. */
+  readonly firstTries: ByOperation<OperationId>;
   private readonly states: ClientState[];
   private readonly followers: readonly ClientId[];
 
@@ -118,6 +95,8 @@ export class SimulatedClients implements ClientPort {
   ) {
     this.configs = configs;
     this.history = history;
+    this.room = original?.room.clone() ?? new WaitingRoom();
+    this.firstTries = original?.firstTries.clone() ?? new ByOperation();
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
     this.states =
@@ -128,6 +107,7 @@ export class SimulatedClients implements ClientPort {
         nextAt: 0,
         process: client,
         open: null,
+        repeat: null,
         place,
         slot,
         replica,
@@ -143,6 +123,18 @@ export class SimulatedClients implements ClientPort {
     return this.state(client).open?.id ?? null;
   }
 
+  /** The clients that are between their first try and their last. */
+  get retrying(): ClientId[] {
+    return this.states.flatMap(({ open, repeat }, client) =>
+      repeat || open?.round ? [client] : [],
+    );
+  }
+
+  setAdmissionRate(now: Micros, rate: number, out: ClientOut): void {
+    this.room.rate = rate;
+    this.admit(now, out);
+  }
+
   start(_now: Micros, out: ClientOut): void {
     this.configs.forEach(({ workload }, client) => {
       if (!workload) return;
@@ -152,6 +144,7 @@ export class SimulatedClients implements ClientPort {
   }
 
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
+    if (token === ADMIT) return this.admit(now, out);
     const state = this.state(client);
     const ordinal = Math.floor(token / 3);
     const alarm = ALARMS[token % 3];
@@ -160,8 +153,20 @@ export class SimulatedClients implements ClientPort {
       if (follows) this.follow(now, client, operationId(follows.client, ordinal), out);
       else this.arrive(now, client, out);
     } else if (state.open?.ordinal === ordinal) {
-      if (alarm === 'deadline') this.giveUp(now, client);
-      else if (now >= state.open.againAt) this.send(now, client, state.open, out);
+      const { open } = state;
+      if (alarm === 'deadline') {
+        if (now >= open.deadline) this.endTry(now, client, open, TIMED_OUT, out);
+      } else if (now >= open.againAt) {
+        if (open.deadline === Infinity) this.startTry(now, client, open, out);
+        else this.send(now, client, open, out);
+      }
+    } else if (state.repeat?.ordinal === ordinal && now >= state.repeat.againAt) {
+      const { id, op, round } = state.repeat;
+      state.repeat = null;
+      const open = this.record(now, client, op, this.history.operation(id)!.byHand);
+      open.round = round;
+      this.firstTries.set(open.id, this.firstTries.get(id)!);
+      this.startTry(now, client, open, out);
     }
   }
 
@@ -175,9 +180,37 @@ export class SimulatedClients implements ClientPort {
       // This attempt failed, but an unanswered attempt may still take effect.
       if (open.refused < open.attempts) return;
     }
-    this.close(now, client, open, reply);
+    this.endTry(now, client, open, reply, out);
     if (reply.outcome === 'ok' && open.op.f !== 'read')
       this.notifyFollowers(now, client, open, out);
+  }
+
+  /** Ends the operation, unless it was not answered and the `retry` policy has another try under the same id. */
+  private endTry(
+    now: Micros,
+    client: ClientId,
+    open: OpenOperation,
+    reply: Reply,
+    out: ClientOut,
+  ): void {
+    const { retry } = this.config(client);
+    const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
+    const pause = isAnswered ? undefined : retry?.backoff[open.round];
+    if (pause === undefined) {
+      // A refusal of the last try says nothing about an earlier one that timed out.
+      return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
+    }
+    if (open.round++ === 0) this.firstTries.set(open.id, open.id);
+    const draw = out.draw('retry', client, open.ordinal * 64 + open.round);
+    Object.assign(open, { deadline: Infinity, attempts: 0, refused: 0 });
+    open.againAt = now + withJitter(pause, draw);
+    out.setAlarm(client, open.againAt, tokenOf('retry', open.ordinal));
+    if (retry!.id === 'same') {
+      open.isInDoubt ||= reply.outcome === 'unknown';
+    } else {
+      this.close(now, client, open, reply);
+      this.state(client).repeat = open;
+    }
   }
 
   /** Schedules a retry after a backoff. Returns false if retries or time have run out. */
@@ -206,8 +239,7 @@ export class SimulatedClients implements ClientPort {
 
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { key } = this.history.operation(written)!.op;
-    this.giveUp(now, client);
-    this.invoke(now, client, { f: 'read', key }, false, out);
+    this.request(now, client, { f: 'read', key }, out);
   }
 
   /**
@@ -215,18 +247,59 @@ export class SimulatedClients implements ClientPort {
    * request still uses up an operation number, so that later operations get the same random draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
-    const state = this.state(client);
-    if (state.open) {
-      state.ordinal++;
+    if (!this.acceptsRequest(client)) {
+      this.state(client).ordinal++;
       return;
     }
-    const manual = act as ManualRequest;
-    this.invoke(now, client, operationOf(manual), true, out);
+    const open = this.record(now, client, operationOf(act as ManualRequest), true);
+    if (!this.room.isInUse) return this.startTry(now, client, open, out);
+    this.room.enter(client, open.id);
+    this.admit(now, out);
+  }
+
+  private isBusy(client: ClientId): boolean {
+    const { open, repeat } = this.state(client);
+    return open !== null || repeat !== null;
+  }
+
+  /** False if the client is busy, or has a request in the waiting room that a user's would overtake. */
+  acceptsRequest(client: ClientId): boolean {
+    return !this.isBusy(client) && !this.room.clients.includes(client);
+  }
+
+  /**
+   * Makes a workload's request. Without a waiting room, it ends the client's open operation, or is skipped if the
+   * client has a `retry` policy.
+   */
+  private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
+    if (this.room.isInUse) {
+      this.room.enter(client, op);
+      return this.admit(now, out);
+    }
+    if (this.config(client).retry?.backoff.length && this.isBusy(client)) return;
+    const { open } = this.state(client);
+    if (open) this.close(now, client, open, TIMED_OUT);
+    this.startTry(now, client, this.record(now, client, op, false), out);
+  }
+
+  private admit(now: Micros, out: ClientOut): void {
+    const at = this.room.admit(
+      now,
+      (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
+      (client, ticket) => {
+        const { open } = this.state(client);
+        if (typeof ticket !== 'number')
+          this.startTry(now, client, this.record(now, client, ticket, false), out);
+        // A mode switch may have ended the user's operation while it waited.
+        else if (open?.id === ticket) this.startTry(now, client, open, out);
+      },
+    );
+    if (at !== null) out.setAlarm(0, at, ADMIT);
   }
 
   sentAgain(id: OperationId): void {
     const { open } = this.state(clientOf(id));
-    if (open?.id === id) open.attempts++;
+    if (open?.id === id && open.attempts > 0) open.attempts++;
   }
 
   isOver(id: OperationId): boolean {
@@ -259,14 +332,7 @@ export class SimulatedClients implements ClientPort {
     const { workload } = this.config(client);
     if (!workload) throw new Error(`client ${client} has no workload`);
     const draw = (purpose: string, c: ClientId, i: number): number => out.draw(purpose, c, i);
-    this.giveUp(now, client);
-    this.invoke(
-      now,
-      client,
-      drawOperation(workload, client, state.arrivals, now, draw),
-      false,
-      out,
-    );
+    this.request(now, client, drawOperation(workload, client, state.arrivals, now, draw), out);
     state.nextAt = nextArrival(workload, client, state.arrivals, now, draw);
     state.arrivals++;
     this.awaitArrival(client, workload, out);
@@ -279,13 +345,8 @@ export class SimulatedClients implements ClientPort {
     }
   }
 
-  private invoke(
-    now: Micros,
-    client: ClientId,
-    asked: Operation,
-    byHand: boolean,
-    out: ClientOut,
-  ): void {
+  /** Opens an operation in the history, without sending it. */
+  private record(now: Micros, client: ClientId, asked: Operation, byHand: boolean): OpenOperation {
     const state = this.state(client);
     const config = this.config(client);
     const op: Operation =
@@ -307,10 +368,25 @@ export class SimulatedClients implements ClientPort {
       byHand,
       replica: state.replica,
     });
-    out.setAlarm(client, deadline, tokenOf('deadline', ordinal));
     const shown = op.f === 'update' && op.change.kind === 'act' ? state.shown[op.key] : undefined;
-    state.open = { id, ordinal, op, shown, deadline, attempts: 0, refused: 0, againAt: now };
-    this.send(now, client, state.open, out);
+    return (state.open = {
+      id,
+      ordinal,
+      op,
+      shown,
+      deadline: Infinity,
+      round: 0,
+      isInDoubt: false,
+      attempts: 0,
+      refused: 0,
+      againAt: now,
+    });
+  }
+
+  private startTry(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
+    open.deadline = now + this.config(client).deadline;
+    out.setAlarm(client, open.deadline, tokenOf('deadline', open.ordinal));
+    this.send(now, client, open, out);
   }
 
   private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
@@ -321,15 +397,8 @@ export class SimulatedClients implements ClientPort {
     open.againAt = againAt;
     const { id, op, shown } = open;
     const request = shown ? { id, client, op, shown } : { id, client, op };
-    out.request(client, state.slot, request, attempt);
+    out.request(client, state.slot, request, open.round * ATTEMPTS + attempt);
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
-  }
-
-  /** Ends the pending operation as unknown: it may have taken effect, or may do so later. */
-  private giveUp(now: Micros, client: ClientId): void {
-    const { open } = this.state(client);
-    if (!open) return;
-    this.close(now, client, open, { outcome: 'unknown', why: 'timed-out', answeredBy: [] });
   }
 
   private close(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {

@@ -119,6 +119,15 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'Clock drift: microseconds that its clock gains in a second, its timers with it; negative: it runs slow.',
   serviceMicros: 'Service time of one input; absent: none, so nothing ever waits.',
   queue: 'How many inputs may wait; one more is refused as overload. Default 32.',
+  queueCounts:
+    'requests: queue counts and refuses only client requests, never replication. Default inputs.',
+  retry:
+    'How its clients try again after a refusal or timeout. Each try has a deadline of its own.',
+  'services.*.retry.backoff': 'The pause before each retry, varied by 20 % either way.',
+  'services.*.retry.id':
+    'same: a retry keeps its idempotency key. new: it is a new operation, and both may take effect.',
+  waitingRoom: 'One queue in front of all clients. It is outside the network and cannot fail.',
+  'waitingRoom.rate': 'Requests let in per second; 0: no limit.',
   services: 'Services by their ids, 1 to 16 of them.',
   mode: 'cp: Raft, linearizable reads. ap: Dynamo, ONE/ONE, sloppy quorum. tunable: Dynamo, strict QUORUM/QUORUM.',
   switchable: 'Whether the page’s mode switch and --mode apply.',
@@ -267,8 +276,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   amount: 'Rupees.',
   pairs: 'Machines, [from, to]; one way each.',
   offset: 'How far the clock is ahead from now on.',
-  path: 'fibres.ID.loss, fibres.ID.extra or hosts.ID.disk.',
-  value: 'loss: 0 to 1. extra and disk: microseconds that are added.',
+  path: 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk or waitingRoom.rate.',
+  value: 'loss: 0 to 1. extra and disk: microseconds that are added. rate: requests a second.',
   'timeline[].duration':
     'How long the storm lasts, or a message is held; absent of a message: until its release.',
   deed: 'drop: it is lost where it is. double: it is duplicated. hold: it waits at its receiver. release: it is let go.',

@@ -306,6 +306,7 @@ export const en = {
     act: 'Change it',
   },
   sets: {
+    rate: () => 'Waiting room: requests let in per second',
     loss: (p: { name: string }) => `Packet loss on ${p.name}, in %`,
     extra: (p: { name: string }) => `Added latency on ${p.name}, in ms`,
     disk: (p: { name: string }) => `Added fsync latency at ${p.name}, in ms`,

@@ -299,6 +299,7 @@ export const hiLatn: EditorMessages = {
     act: 'Badalna',
   },
   sets: {
+    rate: () => 'Waiting room: har second kitni requests andar',
     loss: (p) => `${p.name} par packet loss, % mein`,
     extra: (p) => `${p.name} par extra latency, ms mein`,
     disk: (p) => `${p.name} par fsync ki extra latency, ms mein`,

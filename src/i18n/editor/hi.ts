@@ -288,6 +288,7 @@ export const hi: EditorMessages = {
   ownFields: { text: 'क्या', place: 'कितने अक्षरों के बाद', count: 'कितने अक्षर', key: 'किसको' },
   asks: { check: 'बैलेंस देखना', pay: 'पेमेंट', add: 'पैसे डालना', set: 'अनाउंस करना', act: 'बदलना' },
   sets: {
+    rate: () => 'वेटिंग रूम: हर सेकंड कितनी requests अंदर',
     loss: (p) => `${p.name} पर packet loss, % में`,
     extra: (p) => `${p.name} पर अतिरिक्त latency, ms में`,
     disk: (p) => `${p.name} पर fsync की अतिरिक्त latency, ms में`,

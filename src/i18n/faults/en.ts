@@ -257,6 +257,10 @@ export const en = {
       'Choosing a mode on the page is different: it replays the same requests and cuts from the start.',
   },
   done: {
+    rate: (p: { rate: number }) =>
+      p.rate === 0
+        ? 'The waiting room lets everybody in.'
+        : `The waiting room lets in ${p.rate} a second.`,
     crash: (p: { place: string }) => `${p.place} crashed: what was not on its disk is gone.`,
     restart: (p: { place: string }) => `${p.place} restarted and recovered from its disk.`,
     pause: (p: { place: string }) =>
@@ -301,6 +305,7 @@ export const en = {
     releaseOne: (p: { what: string }) => `Released: ${p.what}.`,
   },
   nothing: {
+    rate: () => 'The waiting room has that rate already.',
     crash: (p: { place: string }) => `${p.place} is down already.`,
     restart: (p: { place: string }) => `${p.place} has not crashed: nothing to restart.`,
     pause: (p: { place: string }) => `${p.place} is not running: nothing to pause.`,
@@ -327,6 +332,7 @@ export const en = {
     answer: (p: { who: string }) => `That answer waits for ${p.who} already.`,
   },
   undone: {
+    rate: () => 'the change of the waiting room',
     crash: (p: { place: string }) => `${p.place}’s crash`,
     restart: (p: { place: string }) => `${p.place}’s restart`,
     pause: (p: { place: string }) => `${p.place}’s pause`,

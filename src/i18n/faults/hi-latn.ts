@@ -249,6 +249,10 @@ export const hiLatn: FaultMessages = {
       'Page par mode chunna alag baat hai: tab wahi requests aur cuts shuru se phir chalte hain.',
   },
   done: {
+    rate: (p) =>
+      p.rate === 0
+        ? 'Waiting room ab sabko andar jaane deta hai.'
+        : `Waiting room har second ${p.rate} ko andar jaane deta hai.`,
     crash: (p) => `${p.place} crash hua: jo data disk par nahi tha, woh mit gaya.`,
     restart: (p) => `${p.place} restart hua, aur disk ke data se phir chal raha hai.`,
     pause: (p) => `${p.place} pause par hai: kuch nahi karta, par memory bachi hai.`,
@@ -286,6 +290,7 @@ export const hiLatn: FaultMessages = {
     home: (p) => `${p.who} ka phone phir ghar par hai: ${p.place}.`,
   },
   nothing: {
+    rate: () => 'Waiting room ki rate pehle se itni hi hai.',
     crash: (p) => `${p.place} pehle se band hai.`,
     restart: (p) => `${p.place} crash nahi hua: restart karne ko kuch nahi.`,
     pause: (p) => `${p.place} abhi chal hi nahi raha: pause karne ko kuch nahi.`,
@@ -308,6 +313,7 @@ export const hiLatn: FaultMessages = {
     answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
   },
   undone: {
+    rate: () => 'waiting room ka badlaav',
     crash: (p) => `${p.place} ka crash`,
     restart: (p) => `${p.place} ka restart`,
     pause: (p) => `${p.place} ka pause`,

@@ -79,7 +79,7 @@ export const en = {
         'a time such as "15 ms", 0 for never, or a percentile of read latency such as "99p"',
       share: '0 to 1, with six decimals at most',
       level: 'a level such as ONE, QUORUM or ALL, or a number of replicas',
-      'set-path': 'fibres.ID.loss, fibres.ID.extra or hosts.ID.disk',
+      'set-path': 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk or waitingRoom.rate',
       number: 'a number',
       string: 'a text',
       boolean: 'true or false',

@@ -72,7 +72,7 @@ export const hiLatn: ProblemMessages = {
         'time, jaise "15 ms", kabhi nahi ke liye 0, ya read latency ka percentile, jaise "99p"',
       share: '0 se 1 tak, zyada se zyada chhe decimals',
       level: 'level, jaise ONE, QUORUM ya ALL, ya replicas ki ginti',
-      'set-path': 'fibres.ID.loss, fibres.ID.extra ya hosts.ID.disk',
+      'set-path': 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk ya waitingRoom.rate',
       number: 'number',
       string: 'text',
       boolean: 'true ya false',

@@ -67,7 +67,7 @@ export const hi: ProblemMessages = {
       patience: 'समय, जैसे "15 ms", कभी नहीं के लिए 0, या read latency का percentile, जैसे "99p"',
       share: '0 से 1 तक, ज़्यादा से ज़्यादा छह दशमलव',
       level: 'लेवल, जैसे ONE, QUORUM या ALL, या replica की गिनती',
-      'set-path': 'fibres.ID.loss, fibres.ID.extra या hosts.ID.disk',
+      'set-path': 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk या waitingRoom.rate',
       number: 'नंबर',
       string: 'टेक्स्ट',
       boolean: 'true या false',

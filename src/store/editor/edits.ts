@@ -197,7 +197,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
     // Keep an entry with an invalid path, so that validation reports it.
-    if (!target) return [entry];
+    if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
   if (entry.kind === 'members') {

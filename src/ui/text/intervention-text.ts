@@ -103,6 +103,8 @@ function setText(
   switch (what) {
     case 'disk':
       return messages[status].disk({ place: nameOf(id), by: value });
+    case 'rate':
+      return messages[status].rate({ rate: value });
     case 'loss':
       return messages[status].loss({ cable: cableOf(id), share: value });
     case 'extra':

@@ -99,6 +99,8 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         { ...change('storm', `${at}`, false), at: at + intervention.duration },
       ];
     case 'set':
+      // A waiting room is no fault.
+      if (intervention.path.startsWith('waitingRoom.')) return [];
       return [
         change(
           'slow',

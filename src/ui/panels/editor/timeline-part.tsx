@@ -259,6 +259,7 @@ const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
   loss: 0.05,
   extra: 20_000,
   disk: 20_000,
+  rate: 25,
 };
 
 function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'> }) {
@@ -289,13 +290,14 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
           ...of('loss', draft.fibres),
           ...of('extra', draft.fibres),
           ...of('disk', draft.hosts),
+          ...of('rate', [{ id: '' }]),
         ]}
         onChoose={choose}
       />
       <NumberField
         path={`${path}.value`}
         label={text.fields.value}
-        unit={target?.what === 'loss' ? 'percent' : 'ms'}
+        unit={target?.what === 'loss' ? 'percent' : target?.what === 'rate' ? 'none' : 'ms'}
       />
     </>
   );

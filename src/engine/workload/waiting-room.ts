@@ -1,0 +1,96 @@
+/**
+ * A virtual waiting room: one FIFO queue in front of all clients, which lets requests in at a fixed rate. It is
+ * outside the network and cannot fail.
+ */
+import { SECOND } from '../model.ts';
+import type { ClientId, Micros } from '../model.ts';
+
+/** An immutable linked list, so that clones share a long queue. */
+type List<T> = { readonly ticket: T; readonly number: number; readonly next: List<T> } | null;
+
+/** One client's tickets: `front` is oldest first, `back` newest first. `front` is empty only if both are. */
+interface Line<T> {
+  readonly front: List<T>;
+  readonly back: List<T>;
+}
+
+const EMPTY = { front: null, back: null };
+
+function lineOf<T>(front: List<T>, back: List<T>): Line<T> {
+  if (front) return { front, back };
+  let reversed: List<T> = null;
+  for (let at = back; at; at = at.next) reversed = { ...at, next: reversed };
+  return { front: reversed, back: null };
+}
+
+/** The delay before looking again when everybody who waits belongs to a busy client. */
+const POLL: Micros = 10_000;
+
+export class WaitingRoom<T> {
+  /** Requests let in per second; 0 means no limit. */
+  rate = 0;
+  waiting = 0;
+  private issued = 0;
+  private lines: Line<T>[] = [];
+  private lastAdmittedAt = -Infinity;
+  /** Time of the pending alarm; Infinity if there is none. */
+  private alarmAt = Infinity;
+
+  /** True if a new request must queue. */
+  get isInUse(): boolean {
+    return this.rate > 0 || this.waiting > 0;
+  }
+
+  /** The clients that have a request in the room. */
+  get clients(): ClientId[] {
+    return this.lines.flatMap(({ front }, client) => (front ? [client] : []));
+  }
+
+  enter(client: ClientId, ticket: T): void {
+    const { front, back } = this.lines[client] ?? EMPTY;
+    this.lines[client] = lineOf(front, { ticket, number: this.issued++, next: back });
+    this.waiting++;
+  }
+
+  /**
+   * Lets in as many tickets as the rate allows, oldest first, passing over clients that are not ready. Returns the
+   * time at which to call it again, or null if no new alarm is needed.
+   */
+  admit(
+    now: Micros,
+    isReady: (client: ClientId, ticket: T) => boolean,
+    letIn: (client: ClientId, ticket: T) => void,
+  ): Micros | null {
+    if (now >= this.alarmAt) this.alarmAt = Infinity;
+    const interval = this.rate > 0 ? Math.ceil(SECOND / this.rate) : 0;
+    while (this.waiting > 0) {
+      const dueAt = this.lastAdmittedAt + interval;
+      if (now < dueAt) return this.alarm(dueAt);
+      const client = this.oldest(isReady);
+      if (client < 0) return this.alarm(now + POLL);
+      const { front, back } = this.lines[client]!;
+      this.lines[client] = lineOf(front!.next, back);
+      this.waiting--;
+      this.lastAdmittedAt = now;
+      letIn(client, front!.ticket);
+    }
+    return null;
+  }
+
+  clone(): WaitingRoom<T> {
+    return Object.assign(new WaitingRoom<T>(), this, { lines: this.lines.slice() });
+  }
+
+  private oldest(isReady: (client: ClientId, ticket: T) => boolean): ClientId {
+    let [found, least] = [-1, Infinity];
+    this.lines.forEach(({ front }, client) => {
+      if (front && front.number < least && isReady(client, front.ticket))
+        [found, least] = [client, front.number];
+    });
+    return found;
+  }
+
+  private alarm(at: Micros): Micros | null {
+    return at < this.alarmAt ? (this.alarmAt = at) : null;
+  }
+}
