@@ -73,3 +73,7 @@ export type { OpenTaskWorker, TaskPool } from './task-pool.ts';
 export { answerTask, sampled } from './tasks.ts';
 export type { Sample, Sampled, TaskAnswer, TaskQuestion } from './tasks.ts';
 export type { TaskInput, TaskListener, TaskName, TaskResult } from './tasks.ts';
+export { fitsPolicy, hasPolicy } from './scenario/policies.ts';
+export type { PolicyChange } from './event-log/policy-log.ts';
+export type { HealthCheck, PolicyTimer, RuleInForce } from './protocol/policy/notes.ts';
+export { ruleOf } from './protocol/policy/policy.ts';

@@ -151,6 +151,7 @@ export type Why =
   | 'unsupported'
   | 'switched' // The service switched mode before it replied.
   | 'breaker-open' // The circuit breaker is open because a required service timed out recently.
+  | 'policy' // A rule of the service's policy makes this replica refuse its clients.
   | 'replica-down'; // The client's replica was down or refused the connection.
 
 export interface Reply {

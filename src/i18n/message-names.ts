@@ -15,6 +15,7 @@ export const MESSAGE_NAMES = {
   'read-index': 'ReadIndex',
   'not-leader': 'not leader',
   heartbeat: 'heartbeat',
+  'health-check': 'health check',
   'read-request': 'read',
   'read-reply': 'read reply',
   copy: 'write',

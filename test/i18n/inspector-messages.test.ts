@@ -68,6 +68,8 @@ const ANY = {
   service: 0,
   mode: 'ap',
   messageClass: 'copy',
+  rule: { id: 'all', read: 'ONE', refuse: true, members: [0] },
+  seen: { load: 40, late: 0.2, silent: [1] },
   deed: 'drop',
   serves: 0,
   lost: 2,
@@ -96,7 +98,7 @@ function sample(kind: string, why: string): LogEvent {
   };
 }
 
-const ALL = [...RAFT_NOTES, ...CALL_NOTES, ...DYNAMO_NOTES, ...OTHER_HAPPENINGS];
+const ALL = [...RAFT_NOTES, ...CALL_NOTES, ...DYNAMO_NOTES, 'policy-changed', ...OTHER_HAPPENINGS];
 
 function expectSentence(sentence: string): void {
   expect(sentence).not.toMatch(/undefined|NaN|\[object|\$\{/);

@@ -8,6 +8,7 @@ import type { FoundViolation, LostWrite } from '../measure/measures.ts';
 import { parentOperation } from '../model.ts';
 import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
+import type { PolicyNote } from '../protocol/policy/notes.ts';
 import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
 
 export type KernelFact =
@@ -44,7 +45,7 @@ export type RunFinding =
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };
 
-export type Happening = RaftNote | CallNote | DynamoNote | KernelFact | RunFinding;
+export type Happening = RaftNote | CallNote | DynamoNote | PolicyNote | KernelFact | RunFinding;
 
 /** All non-protocol event kinds, for the test that each has a translation. */
 export const OTHER_HAPPENINGS = [
@@ -182,6 +183,7 @@ const LOG_POLICIES: {
   'anti-entropy-found-difference': { joins: peer },
   suspected: { lists: replica },
   'alive-again': { lists: replica },
+  'policy-changed': { joins: () => false },
   cut: { lists: fibre, atOnce: true },
   healed: { lists: fibre, atOnce: true },
   switched: { joins: (a, b) => a.service === b.service && a.mode === b.mode, atOnce: true },

@@ -162,6 +162,10 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /** Fault-free time, by the replicas' clocks, after which replicas that still differ will never converge. */
   readonly settles: (setup: ProtocolSetup) => Micros;
+  /** A replica's configuration with other consistency levels. Absent if the protocol has no levels. */
+  readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
+  /** True if the protocol has a set of voters that can change during a run. */
+  readonly hasVoters?: true;
   /** The versions that a replica hands to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
   readonly enter: (setup: ProtocolSetup, at: Micros) => Entering;

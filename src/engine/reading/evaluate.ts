@@ -60,7 +60,7 @@ export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Si
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
   const { strategy: _, mode: __, ...own } = measurement;
-  const other = simulationFor(otherRun(measurement, simulation), [own]);
+  const other = simulationFor(otherRun(measurement, simulation), [own as Measurement]);
   other.runUntil(simulation.now);
   return other;
 };
@@ -73,7 +73,7 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
-    return MEASURES[reading.measure](run, reading as never);
+    return MEASURES[reading.measure](run, reading as never, simulation);
   }
   const parts = reading.of.map((part) => evaluate(part, simulation, under));
   const values = parts.flatMap(({ value }) => value ?? []);

@@ -15,6 +15,7 @@ import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { debited } from './debits.ts';
 import { partitionTime } from './minority.ts';
+import { changesByReplica, countOscillations, countVerdicts, decided } from './policy-verdicts.ts';
 import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
 import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
@@ -132,8 +133,9 @@ export const OBSERVED: readonly Measure[] = [
   'convergenceTime',
 ];
 
+/** `run` is the run that is measured. It differs from `own`, the reader's, if `given` names a strategy or a mode. */
 export const MEASURES: {
-  readonly [M in Measure]: (run: Simulation, given: Parameters[M]) => Result;
+  readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
 } = {
   requests: (run, filter) => counted(finished(run, filter)),
   ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
@@ -336,6 +338,12 @@ export const MEASURES: {
     const found = invariantsOf(run, run.measures(), null).find(({ name }) => name === invariant);
     return result(found?.breaches ?? null);
   },
+
+  policyChanges: (run, filter) =>
+    result(sum(changesByReplica(run, filter).map(({ changes }) => decided(changes).length))),
+  policyOscillations: (run, filter) =>
+    result(sum(changesByReplica(run, filter).map(({ changes }) => countOscillations(changes)))),
+  policyVerdicts: (companion, given, own) => result(countVerdicts(own, companion, given)),
 
   convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
   partitionTime: (run) => result(partitionTime(run) / 1000),

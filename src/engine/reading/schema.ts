@@ -18,7 +18,7 @@ import type { Why } from '../model.ts';
 import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
-import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
+import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
 import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
 
 /** Maximum number of measurements that one metric (`Reading`) may combine. */
@@ -40,6 +40,7 @@ const REASONS: readonly Why[] = [
   'unsupported',
   'switched',
   'breaker-open',
+  'policy',
   'replica-down',
 ];
 
@@ -81,6 +82,7 @@ const kind = optional(
 );
 
 const oneKey = { service: word, key };
+const policyHosts = { service: names, host: names };
 const discrepancy = { ...keys, kind, above: optional(amount) };
 const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as const;
 
@@ -111,6 +113,9 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   discrepancyAmount: discrepancy,
   covered: keys,
   postingDelay: keys,
+  policyChanges: policyHosts,
+  policyOscillations: policyHosts,
+  policyVerdicts: { ...policyHosts, verdict: v.picklist(POLICY_VERDICTS), strategy: word },
   moneyCreated: {},
   moneyInTransit: {},
   cancelledCreditSpent: {},

@@ -88,6 +88,9 @@ export interface DiscrepancyFilter extends KeyFilter {
   readonly above?: number;
 }
 
+export type PolicyFilter = Pick<ReplicaFilter, 'service' | 'host'>;
+export const POLICY_VERDICTS = ['needless', 'late', 'blind'] as const;
+
 export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
@@ -109,6 +112,13 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   discrepancyAmount: DiscrepancyFilter;
   covered: KeyFilter;
   postingDelay: KeyFilter;
+  policyChanges: PolicyFilter;
+  policyOscillations: PolicyFilter;
+  /** `strategy` names the companion run. */
+  policyVerdicts: PolicyFilter & {
+    readonly verdict: (typeof POLICY_VERDICTS)[number];
+    readonly strategy: string;
+  };
   partitionTime: unknown;
   waiting: unknown;
   moneyCreated: unknown;

@@ -121,6 +121,10 @@ class Composed implements Simulation {
   get moments(): Moments {
     return this.observer(Moments) ?? new Moments();
   }
+  get policyChanges(): Simulation['policyChanges'] {
+    const { policies } = this.parts;
+    return (policies && this.observer(policies.Log)?.changes) ?? [];
+  }
   get chronicle(): readonly LogEvent[] {
     return this.observer(EventLog)?.lines ?? [];
   }
@@ -276,7 +280,9 @@ class Composed implements Simulation {
     const { scenario, parts } = this;
     const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
     const record = protocolNamed(parts, service.protocol);
-    return { record, ground: protocolSetup(service, scenario) };
+    const own = this.replicas.filter((one) => Object.keys(scenario.services)[one.service] === id);
+    const inForce = parts.policies?.inForce(record, own) ?? record;
+    return { record: inForce, ground: protocolSetup(service, scenario) };
   }
 
   intervene(intervention: Intervention): InterventionRefusal | null {
@@ -392,6 +398,7 @@ export function composeSimulation(
         : []),
       ...(measured && options.chronicle !== false ? [new EventLog(world), new Moments()] : []),
       ...(flowing?.observers ?? []),
+      ...(parts.policies?.observers(scenario) ?? []),
       ...(options.notes === true ? [new Notes()] : []),
       ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],

@@ -4,6 +4,7 @@ import { LIMITS } from '../validation/limits.ts';
 import { refused } from '../validation/problem.ts';
 import { checkChange, needsLog, holdsOnlyNumbers } from './key-operations.ts';
 import type { ScenarioIds } from './names.ts';
+import { checkPolicyMode } from './policies.ts';
 import { serialLevelIn } from './serial.ts';
 import { parseSetPath, SHARES } from './set-path.ts';
 import type { SetWhat } from './set-path.ts';
@@ -173,6 +174,7 @@ function checkSwitch(
   const service = services[id];
   if (!service) return unknown('service', id, `${path}.service`);
   if (needsLog(service)) return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
-  if (!serialLevelIn(service, mode)) return null;
+  if (!serialLevelIn(service, mode))
+    return checkPolicyMode(service, `services.${id}`, mode, `${path}.mode`);
   return fieldConflict(`${path}.mode`, 'serial-switch', `services.${id}.write`);
 }

@@ -5,6 +5,7 @@ import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Change, Content, ChangeFields, Key, Replacement } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
+import { fitsPolicy } from './policies.ts';
 import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
 
 const kindsOf = kindsAmong(KINDS);
@@ -81,7 +82,10 @@ export function refusedBy(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,
 ): string | null {
-  if (asked.kind === 'switch') return needsLog(services[asked.service]!) ? asked.service : null;
+  if (asked.kind === 'switch') {
+    const switched = services[asked.service]!;
+    return needsLog(switched) || !fitsPolicy(switched, asked.mode) ? asked.service : null;
+  }
   if (asked.kind !== 'invoke' && asked.kind !== 'answer') return null;
   const name = clients.find(({ id }) => id === asked.client)?.service ?? '';
   const service = services[name];

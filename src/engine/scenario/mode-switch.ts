@@ -1,5 +1,5 @@
 import type { ModeSwitchContext } from '../datatypes/record.ts';
-import type { ModeTransition } from '../kernel/spec.ts';
+import type { ModeTransition, Successor } from '../kernel/spec.ts';
 import { INITIAL } from '../model.ts';
 import type { HeldVersion, Micros } from '../model.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
@@ -46,12 +46,16 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
   const now = protocolSetup(service, scenario, { draw, kindOf });
   const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
   const entering = enter(now, at);
+  const withPolicy = (next: Successor): Successor => ({
+    ...next,
+    protocol: parts.policies.wrap(next.protocol, service.settings),
+  });
   return (was) => {
     const before = was.protocol.name;
-    if (before === service.protocol) return entering.again;
+    if (before === service.protocol) return entering.again && withPolicy(entering.again);
     const previousSetup = protocolSetup(service, scenario, { protocol: before, draw, kindOf });
     const versions = protocolNamed(parts, before).leave(was, previousSetup);
     const moving = { replica: was.id, copies: now.hosts.length, since: at, to };
-    return entering.from(was.id, migrateVersions(versions, now, moving));
+    return withPolicy(entering.from(was.id, migrateVersions(versions, now, moving)));
   };
 };

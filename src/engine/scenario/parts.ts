@@ -14,6 +14,7 @@ import { readStatusAt } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
 import { measuresIn } from './missing.ts';
 import type { FullEngineParts } from './plain-parts.ts';
+import { policies } from './policies.ts';
 import { modeSwitch } from './mode-switch.ts';
 
 export const fullEngineParts: FullEngineParts = {
@@ -29,5 +30,6 @@ export const fullEngineParts: FullEngineParts = {
   flows: { flowing, of: flowsOf },
   messageFaults,
   succession: modeSwitch,
+  policies,
   partly: { measuresIn, looksAt: readStatusAt },
 };

@@ -18,6 +18,7 @@ import type { refusedBy } from './key-operations.ts';
 import type { flowing, flowsOf } from './flows.ts';
 import type { readStatusAt } from './read-availability.ts';
 import type { measuresIn } from './missing.ts';
+import type { policies } from './policies.ts';
 import type { ModePresets } from './presets.ts';
 import type { Faults } from './simulation.ts';
 import type { Topology } from './topology.ts';
@@ -41,6 +42,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly flows: { readonly flowing: typeof flowing; readonly of: typeof flowsOf };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
+  readonly policies: typeof policies;
   /** Functions that compute the measures for a subset of keys, and whether each replica would serve a read. */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
@@ -59,6 +61,7 @@ export interface PlainParts extends PartsOf<RunningRecord> {
   readonly flows: null;
   readonly messageFaults: null;
   readonly partly: null;
+  readonly policies: null;
 }
 
 export type EngineParts = FullEngineParts | PlainParts;
@@ -79,6 +82,7 @@ export const plainParts: PlainParts = {
   flows: null,
   messageFaults: null,
   partly: null,
+  policies: null,
 };
 
 export function protocolNamed<P extends RunningRecord>({ protocols }: PartsOf<P>, name: string): P {

@@ -6,6 +6,7 @@ import { undoesCredit } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
+import { activeRules } from '../protocol/policy/config.ts';
 import { valueAt } from './assign.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import { builtIn } from './library/index.ts';
@@ -83,10 +84,22 @@ function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
   return record.readsAlone?.(protocolSetup(service, scenario)) === true;
 }
 
+/** The invariants that rest on which replicas an operation waits for. */
+const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend', 'nothing-lost'];
+
+/** True if the run has turned on or changed a rule that lets a replica wait for other replicas than the service says. */
+const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
+  activeRules(is.policy).some(
+    (rule) =>
+      (rule.read ?? rule.write) !== undefined &&
+      !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
+  );
+
 /** True if the run has changed a setting of service `id` on which the invariant depended in the scenario `before`. */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
+  if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
   // A log orders all changes, so the merge settings do not matter.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);

@@ -1,6 +1,7 @@
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { formsMajority } from '../measure/voters.ts';
 import type { Key, Micros } from '../model.ts';
+import { ruleOf } from '../protocol/policy/policy.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
 /** The status of a replica that would serve a read. `age` is the staleness bound it would state, if any. */
@@ -41,7 +42,7 @@ export function readStatusAt(
     const { slot, state } = replica;
     const reached = reachedFrom(slot);
     const at = reached.indexOf(replica);
-    if (!state || at < 0 || !canReadAmong(reached)[at]) return null;
+    if (!state || at < 0 || ruleOf(state)?.refuse || !canReadAmong(reached)[at]) return null;
     const age = record.age?.(setup, state, steady(slot));
     if (age === null) return null;
     return age === undefined ? {} : { age };

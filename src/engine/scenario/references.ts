@@ -11,6 +11,7 @@ import { refused } from '../validation/problem.ts';
 import type { Problem } from '../validation/problem.ts';
 import { checkClients, checkCrowd, scheduleOf } from './client-references.ts';
 import { crowdService } from './crowd.ts';
+import { healthCheckInterval } from '../protocol/policy/config.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import { checkInterventions } from './intervention-references.ts';
 import { scenarioIdsOf } from './names.ts';
@@ -207,10 +208,15 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
     const { id, protocol, hosts } = service;
     const record = protocolNamed(fullEngineParts, protocol);
     const pairs = hosts.length * (hosts.length - 1);
-    const problem = check(
-      `services.${id}.${protocol}.heartbeat`,
-      (pairs * SECOND) / record.heartbeat(protocolSetup(service, scenario)),
-    );
+    const problem =
+      check(
+        `services.${id}.${protocol}.heartbeat`,
+        (pairs * SECOND) / record.heartbeat(protocolSetup(service, scenario)),
+      ) ??
+      check(
+        `services.${id}.policy`,
+        (pairs * SECOND) / healthCheckInterval(service.settings.policy),
+      );
     if (problem) return problem;
   }
   for (const [index, client] of scenario.clients.entries()) {

@@ -39,7 +39,7 @@ function referencesOf(scenario: UnknownFields): References {
   const declared: readonly (readonly [fields: readonly string[], names: readonly string[]])[] = [
     [['site', 'a', 'b', 'from', 'to'], idsOf(scenario['sites'])],
     [['fibres'], idsOf(scenario['fibres'])],
-    [['host', 'hosts', 'members', 'pairs', 'between'], idsOf(scenario['hosts'])],
+    [['host', 'hosts', 'members', 'silent', 'pairs', 'between'], idsOf(scenario['hosts'])],
     [['client'], idsOf(scenario['clients'])],
     [['service'], namesIn(scenario['services'])],
     [['key', 'keys'], services.flatMap((service) => namesIn(fieldsOf(service)['initial']))],

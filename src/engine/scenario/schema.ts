@@ -15,6 +15,8 @@ import {
   timer,
   title,
   word,
+  levelName,
+  levelOrCount,
 } from '../validation/fields.ts';
 import { latency } from '../validation/latency.ts';
 import { LIMITS } from '../validation/limits.ts';
@@ -24,6 +26,7 @@ import type { Same } from '../validation/same-type.ts';
 import { judgeShape, parseShape } from '../validation/shape.ts';
 import { INVARIANTS } from '../measure/invariants.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
+import { policySchema } from '../protocol/policy/settings.ts';
 import { MODES } from '../protocol/modes.ts';
 import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
@@ -81,21 +84,7 @@ const host = v.strictObject({
 });
 
 export const mode = v.picklist(MODES);
-const level = v.picklist([
-  'ONE',
-  'TWO',
-  'THREE',
-  'QUORUM',
-  'ALL',
-  'LOCAL_ONE',
-  'LOCAL_QUORUM',
-  'EACH_QUORUM',
-  'SERIAL',
-  'LOCAL_SERIAL',
-]);
-export const CONSISTENCY_LEVEL_NAMES = level.options;
-
-const levelOrCount = v.union([level, integer(1, LIMITS.hosts)], 'level');
+export const CONSISTENCY_LEVEL_NAMES = levelName.options;
 
 function settingsOf<T extends Record<string, { readonly settings: v.GenericSchema }>>(
   protocols: T,
@@ -127,6 +116,7 @@ const service = v.strictObject({
   write: v.exactOptional(levelOrCount),
   quorum: v.exactOptional(v.picklist(['strict', 'sloppy'])),
   readRepair: v.exactOptional(v.picklist(['off', 'async', 'blocking'])),
+  policy: v.exactOptional(policySchema),
   ...settingsOf(PROTOCOLS),
 });
 

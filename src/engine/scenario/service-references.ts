@@ -10,6 +10,7 @@ import type { ProtocolRecord } from '../protocol/record.ts';
 import { keyActForms } from './key-operations.ts';
 import { kindsAmong } from './kinds.ts';
 import { checkFlow } from './flow-references.ts';
+import { checkPolicy } from './policies.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import type { ScenarioIds } from './names.ts';
 import { resolveServices } from './presets.ts';
@@ -51,6 +52,8 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
       const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
       if (problem) return problem;
     }
+    const unfit = checkPolicy(service.settings, protocolSetup(service, scenario, { kindOf }), path);
+    if (unfit) return unfit;
   }
   return null;
 }

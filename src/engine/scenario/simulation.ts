@@ -5,6 +5,7 @@
 import type { SessionStatus } from '../checker/verdict.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
 import type { Moments } from '../event-log/moments.ts';
+import type { PolicyChange } from '../event-log/policy-log.ts';
 import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -19,6 +20,7 @@ import type { ReplicaReadStatus } from './read-availability.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
 
 export type * from '../measure/measures.ts';
+export type { PolicyChange };
 export type { ReplicaReadStatus } from './read-availability.ts';
 
 /** Why an intervention was rejected instead of recorded. */
@@ -121,6 +123,8 @@ export interface Simulation {
   readonly notes: readonly NoteRecord[];
   /** Times of protocol events and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led'>;
+  /** Every change that a policy has made so far, oldest first. */
+  readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
   /**

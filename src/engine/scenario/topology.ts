@@ -85,7 +85,8 @@ function serviceSpec(
     const serviceMicros = scenario.hosts[host]!.serviceMicros ?? service.serviceMicros;
     return { host, config: configs[replica]!, syncInterval, serviceMicros };
   });
-  return { id: service.id, protocol, replicas };
+  const wrapped = parts.policies?.wrap(protocol, service.settings) ?? protocol;
+  return { id: service.id, protocol: wrapped, replicas };
 }
 
 /** The largest clock drift that is safe under every protocol the service could switch to. */

@@ -9,6 +9,7 @@ import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
 import type { RetryPolicy } from '../workload/retry.ts';
+import type { PolicySettings } from '../protocol/policy/settings.ts';
 import type { KeySettings } from './key-schema.ts';
 
 export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
@@ -106,6 +107,7 @@ export interface ServiceSettings extends ProtocolSettings {
   write?: ConsistencyLevelName | number;
   quorum?: 'strict' | 'sloppy';
   readRepair?: 'off' | 'async' | 'blocking';
+  policy?: PolicySettings;
 }
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */

@@ -56,3 +56,17 @@ export const listSchema = <T extends v.GenericSchema<unknown, unknown>>(
 export const fieldsOf = <T>(entries: Entries<T>) =>
   v.strictObject(entries as v.ObjectEntries) as v.GenericSchema as v.GenericSchema<unknown, T>;
 export type Entries<T> = { readonly [Field in keyof T]-?: v.GenericSchema<unknown, T[Field]> };
+
+export const levelName = v.picklist([
+  'ONE',
+  'TWO',
+  'THREE',
+  'QUORUM',
+  'ALL',
+  'LOCAL_ONE',
+  'LOCAL_QUORUM',
+  'EACH_QUORUM',
+  'SERIAL',
+  'LOCAL_SERIAL',
+]);
+export const levelOrCount = v.union([levelName, integer(1, LIMITS.hosts)], 'level');

@@ -54,7 +54,11 @@ export type FieldConflictKind =
   | 'serial-merging'
   | 'serial-age'
   /** A mode switch would start Paxos on replicas that already differ. */
-  | 'serial-switch';
+  | 'serial-switch'
+  /** A policy's rule sets a level to or from SERIAL, a level under Raft, or voters under Dynamo. */
+  | 'serial-policy'
+  | 'no-levels'
+  | 'no-voters';
 
 export interface Problem {
   readonly kind: ProblemKind;

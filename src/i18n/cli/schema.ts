@@ -20,6 +20,7 @@ export const schemaTitles: Readonly<Record<string, string>> = {
   'services.*.raft': 'Raft settings',
   'services.*.raft.start.*': 'What a replica has on its disk at time 0',
   'services.*.dynamo': 'Dynamo settings',
+  'services.*.policy.rules[]': 'Entry of a policy',
   'clients[]': 'Client: a phone, or one with a workload',
   'clients[].workload': 'Open-loop workload',
   crowd: 'Generated clients',
@@ -230,6 +231,35 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   payees:
     'Whom writes pay through a service between banks: addresses, or a prefix that several share.',
   checks: 'How phones ask what became of a payment that is Pending; absent: only their owners do.',
+  'services.*.policy':
+    'Conditions and actions that each replica evaluates by itself, over what it can see.',
+  'services.*.policy.off': 'Turns the whole policy off.',
+  'services.*.policy.every': 'How often a replica evaluates the policy. Default 1 s.',
+  'services.*.policy.window': 'The time over which load and late are averaged. Default 2 s.',
+  'services.*.policy.hold': 'The least time between two changes at a replica. Default 0.',
+  'services.*.policy.lateAfter':
+    'When a reply from another replica counts as late. Default 250 ms.',
+  'services.*.policy.rules':
+    'The first entry that fits is in force. If none fits, the service’s own settings apply.',
+  'services.*.policy.rules[].id': 'The entry’s name, by which settings refer to it.',
+  'services.*.policy.rules[].off': 'Turns the entry off.',
+  'services.*.policy.rules[].hosts': 'The machines whose replicas follow the entry. Default: all.',
+  'services.*.policy.rules[].when': 'Conditions that must all hold. Absent: the entry always fits.',
+  'services.*.policy.rules[].when.load':
+    'At least so many client requests a second reach the replica.',
+  'services.*.policy.rules[].when.late':
+    'At least this share (0 to 1) of its requests to other replicas had no reply in time.',
+  'services.*.policy.rules[].when.silent':
+    'It has not heard at least so many replicas, or any of those on these machines.',
+  'services.*.policy.rules[].when.silentAfter':
+    'For how long they have not been heard. Default 300 ms.',
+  'services.*.policy.rules[].read':
+    'The consistency level of the reads that this replica coordinates. Dynamo only.',
+  'services.*.policy.rules[].write':
+    'The consistency level of the writes that this replica coordinates. Dynamo only.',
+  'services.*.policy.rules[].refuse': 'The replica refuses every client request.',
+  'services.*.policy.rules[].members':
+    'The replica asks for these voters when the entry comes into force. Raft only.',
   'services.*.checks.first': 'From Pending to the first check.',
   'services.*.checks.pause': 'From the first check to the second.',
   'services.*.checks.growth': 'Each further pause is so many times the one before.',

@@ -250,6 +250,7 @@ export const en = {
     storm: (p: { lasts: number }) => `Storm for ${amount(p.lasts)}`,
   },
   switchNow: {
+    notWithPolicy: 'Not possible: the service’s policy cannot be carried out in that mode.',
     notSerial: 'Not possible: SERIAL and LOCAL_SERIAL must be on from the start of a run.',
     lead: 'The run goes on in another mode. Each replica starts from the data it has; the switch carries no data across a partition.',
     to: (p: { rule: string }) => `From now on: ${p.rule}`,

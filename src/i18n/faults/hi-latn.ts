@@ -242,6 +242,7 @@ export const hiLatn: FaultMessages = {
     storm: (p) => `${amount(p.lasts)} ka toofan`,
   },
   switchNow: {
+    notWithPolicy: 'Yeh nahi ho sakta: service ki policy us mode mein nahi chal sakti.',
     notSerial: 'Yeh nahi ho sakta: SERIAL aur LOCAL_SERIAL run ke shuru se hi on hone chahiye.',
     lead: 'Run naye mode mein chalta rahega. Har replica apne paas ke data se shuru karega; mode badalne se partition ke paar koi data nahi jaata.',
     to: (p) => `Ab se: ${p.rule}`,

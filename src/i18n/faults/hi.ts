@@ -234,6 +234,7 @@ export const hi: FaultMessages = {
     storm: (p) => `${amount(p.lasts)} का तूफ़ान`,
   },
   switchNow: {
+    notWithPolicy: 'यह नहीं हो सकता: सर्विस की policy उस mode में नहीं चल सकती।',
     notSerial: 'यह नहीं हो सकता: SERIAL और LOCAL_SERIAL रन के शुरू से ही चालू होने चाहिए।',
     lead: 'रन नए mode में चलता रहेगा। हर replica अपने पास के डेटा से शुरू करेगा; mode बदलने से partition के पार कोई डेटा नहीं जाता।',
     to: (p) => `अब से: ${p.rule}`,

@@ -132,6 +132,12 @@ export const en = {
       `${p.field} asks for Paxos, whose reads do not report staleness: leave out ${p.with}.`,
     'serial-switch': (p: { field: string; with: string }) =>
       `${p.field} switches to Paxos (${p.with}) in mid-run, when the replicas may already differ. SERIAL and LOCAL_SERIAL must be on from the start.`,
+    'serial-policy': (p: { field: string; with: string }) =>
+      `${p.field} would start or end Paxos in mid-run (${p.with}). SERIAL and LOCAL_SERIAL hold for a whole run, so a policy cannot set or replace them.`,
+    'no-levels': (p: { field: string; with: string }) =>
+      `${p.field} sets a consistency level, but ${p.with} runs Raft, which has none: every write needs a majority. Turn that entry off, or use the mode tunable.`,
+    'no-voters': (p: { field: string; with: string }) =>
+      `${p.field} changes the voters, but ${p.with} runs a protocol that has none. Turn that entry off, or use the mode cp.`,
     'nobody-keeps': (p: { field: string; with: string }) =>
       `${p.field} is "outside", and clients ask each of ${p.with}: no host is left to be a replica.`,
   },

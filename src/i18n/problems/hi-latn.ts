@@ -118,6 +118,12 @@ export const hiLatn: ProblemMessages = {
       `${p.field} Paxos maangta hai, jiske reads staleness nahi batate: ${p.with} hata dijiye.`,
     'serial-switch': (p) =>
       `${p.field} run ke beech mein Paxos (${p.with}) par switch karta hai, jab replicas pehle se alag ho sakte hain. SERIAL aur LOCAL_SERIAL shuru se hi on hone chahiye.`,
+    'serial-policy': (p) =>
+      `${p.field} run ke beech mein Paxos shuru ya band kar dega (${p.with}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inhein na laga sakti hai, na hata sakti hai.`,
+    'no-levels': (p) =>
+      `${p.field} consistency level set karta hai, par ${p.with} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
+    'no-voters': (p) =>
+      `${p.field} voters badalta hai, par ${p.with} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
     'nobody-keeps': (p) =>
       `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },

@@ -112,6 +112,12 @@ export const hi: ProblemMessages = {
       `${p.field} Paxos माँगता है, जिसके read staleness नहीं बताते: ${p.with} हटा दीजिए।`,
     'serial-switch': (p) =>
       `${p.field} रन के बीच में Paxos (${p.with}) पर स्विच करता है, जब replica पहले से अलग हो सकते हैं। SERIAL और LOCAL_SERIAL शुरू से ही चालू होने चाहिए।`,
+    'serial-policy': (p) =>
+      `${p.field} रन के बीच में Paxos शुरू या बंद कर देगा (${p.with})। SERIAL और LOCAL_SERIAL पूरे रन के लिए होते हैं, इसलिए policy इन्हें न लगा सकती है, न हटा सकती है।`,
+    'no-levels': (p) =>
+      `${p.field} consistency level तय करता है, पर ${p.with} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
+    'no-voters': (p) =>
+      `${p.field} voter बदलता है, पर ${p.with} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
     'nobody-keeps': (p) =>
       `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },

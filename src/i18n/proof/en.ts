@@ -262,6 +262,7 @@ const written = (it: ValueNounsEn) => ({
     returned: 'The other side did not answer in time. Nobody paid; what was taken comes back.',
     'breaker-open':
       'Not begun: the circuit breaker is open, as a service that it needs has not answered lately.',
+    policy: (p: { place: string }) => `${p.place} refuses its clients, as its policy says.`,
     'replica-down': (p: { place: string }) => `${p.place} is down and took no call.`,
   },
 });

@@ -208,6 +208,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
         'Doosri taraf se time par jawab nahi aaya. Payment nahi hua; jo kata tha, woh laut aata hai.',
       'breaker-open':
         'Request shuru hi nahi hui: circuit breaker open hai, kyunki ek zaroori service jawab nahi de rahi.',
+      policy: (p) => `${p.place} apni policy ke kaaran clients ko mana kar raha hai.`,
       'replica-down': (p) => `${p.place} band hai, usne call nahi li.`,
     },
   };

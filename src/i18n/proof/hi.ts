@@ -196,6 +196,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
       returned: 'दूसरी तरफ़ से समय पर जवाब नहीं आया। पेमेंट नहीं हुआ; जो कटा था, वह लौट आता है।',
       'breaker-open':
         'रिक्वेस्ट शुरू ही नहीं हुई: circuit breaker open है, क्योंकि एक ज़रूरी सर्विस जवाब नहीं दे रही।',
+      policy: (p) => `${p.place} अपनी policy के कारण क्लाइंट को मना कर रहा है।`,
       'replica-down': (p) => `${p.place} बंद है, उसने कॉल नहीं ली।`,
     },
   };

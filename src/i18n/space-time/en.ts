@@ -106,6 +106,8 @@ const written = (it: ValueNounsEn) => ({
       call: (p: At) => `Timeout: ${p.place} had waited long enough for another service’s reply.`,
       request: (p: At) => `Timeout: a request at ${p.place} had waited long enough for a leader.`,
       batch: (p: At) => `A timer fired: by ${p.place}’s clock the next batch is due.`,
+      policy: (p: At) => `A timer fired: ${p.place} evaluated its policy.`,
+      'health-check': (p: At) => `A timer fired: ${p.place} was due to send health checks.`,
       tend: (p: At) =>
         `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
       hints: (p: At) => `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,
@@ -182,6 +184,8 @@ const written = (it: ValueNounsEn) => ({
       `PreVote: ${p.from} hears no leader, and asks ${p.to} whether it could win an election.`,
     preVoted: (p: Ends & { granted: boolean }) =>
       `${p.from} ${p.granted ? 'grants' : 'denies'} ${p.to} its PreVote.`,
+    healthCheck: (p: Ends) =>
+      `${p.from} tells ${p.to} that it is alive: a health check for the policy.`,
     canYouHear: (p: Ends) => `${p.from} knows no leader, and probes whether it can reach ${p.to}.`,
     hearYou: (p: Ends) => `${p.from} answers the probe from ${p.to}.`,
     alive: (p: Ends) => `Heartbeat: ${p.from} tells ${p.to} that it is alive.`,

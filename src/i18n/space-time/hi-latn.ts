@@ -87,6 +87,8 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       call: (p) => `Timeout: ${p.place} doosri service ke jawab ka kaafi intezaar kar chuka tha.`,
       request: (p) => `Timeout: ${p.place} par ek request leader ka kaafi intezaar kar chuki thi.`,
       batch: (p) => `Ek timer poora hua: ${p.place} ki ghadi mein agle batch ka time ho gaya.`,
+      policy: (p) => `Ek timer poora hua: ${p.place} ne apni policy jaanchi.`,
+      'health-check': (p) => `Ek timer poora hua: ${p.place} ko health check bhejna tha.`,
       tend: (p) =>
         `Ek timer poora hua: ${p.place} apne hisse mein se un replicas ko deta hai jinke paas kam hai.`,
       hints: (p) =>
@@ -152,6 +154,8 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
     preVote: (p) =>
       `PreVote: ${p.from} ko leader ki khabar nahi hai, isliye ${p.to} se poochta hai ki vote milega ya nahi.`,
     preVoted: (p) => `${p.from} ${p.to} ko PreVote ${p.granted ? 'deta hai' : 'nahi deta'}.`,
+    healthCheck: (p) =>
+      `${p.from} ${p.to} ko batata hai ki woh chalu hai: yeh policy ka health check hai.`,
     canYouHear: (p) =>
       `${p.from} ko leader ka pata nahi, isliye probe karta hai ki ${p.to} tak pahunch hai ya nahi.`,
     hearYou: (p) => `${p.from} ${p.to} ke probe ka jawab deta hai.`,

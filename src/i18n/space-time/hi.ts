@@ -85,6 +85,8 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       call: (p) => `Timeout: ${p.place} दूसरी सर्विस के जवाब का काफ़ी इंतज़ार कर चुका था।`,
       request: (p) => `Timeout: ${p.place} पर एक रिक्वेस्ट leader का काफ़ी इंतज़ार कर चुकी थी।`,
       batch: (p) => `एक टाइमर पूरा हुआ: ${p.place} की घड़ी में अगले बैच का समय हो गया।`,
+      policy: (p) => `एक टाइमर पूरा हुआ: ${p.place} ने अपनी policy जाँची।`,
+      'health-check': (p) => `एक टाइमर पूरा हुआ: ${p.place} को health check भेजना था।`,
       tend: (p) => `एक टाइमर पूरा हुआ: ${p.place} अपने हिस्से में से उन replica को देता है जिनके पास कम है।`,
       hints: (p) => `एक टाइमर पूरा हुआ: ${p.place} रखे हुए hint के hinted handoff की कोशिश करता है।`,
       paxos: (p) => `एक टाइमर पूरा हुआ: ${p.place} बड़े ballot से हारा था, और उसका रैंडम इंतज़ार ख़त्म हुआ।`,
@@ -141,6 +143,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
     preVote: (p) =>
       `PreVote: ${p.from} को leader की ख़बर नहीं है, इसलिए ${p.to} से पूछता है कि वोट मिलेगा या नहीं।`,
     preVoted: (p) => `${p.from} ${p.to} को PreVote ${p.granted ? 'देता है' : 'नहीं देता'}।`,
+    healthCheck: (p) => `${p.from} ${p.to} को बताता है कि वह चालू है: यह policy का health check है।`,
     canYouHear: (p) =>
       `${p.from} को leader का पता नहीं, इसलिए probe करता है कि ${p.to} तक पहुँच है या नहीं।`,
     hearYou: (p) => `${p.from} ${p.to} के probe का जवाब देता है।`,

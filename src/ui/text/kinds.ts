@@ -41,6 +41,7 @@ const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
   called: 'answers',
   'call-returned': 'answers',
   breaker: 'verdicts',
+  'policy-changed': 'verdicts',
   unavailable: 'answers',
   'timed-out': 'answers',
   invoked: 'answers',

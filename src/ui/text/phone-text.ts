@@ -46,6 +46,7 @@ const REFUSALS: readonly OperationRecord['why'][] = [
   'stepped-down',
   'no-quorum',
   'too-old',
+  'policy',
   'overload',
 ];
 

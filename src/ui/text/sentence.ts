@@ -10,6 +10,7 @@ import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
 import type { HappeningOfKind, TextContext } from './parts.ts';
 import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
+import { policySentence } from './policy-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
 import { touchedSentence } from './touched.ts';
 
@@ -63,6 +64,8 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'suspected':
     case 'alive-again':
       return dynamoSentence(context, line, parts, happening);
+    case 'policy-changed':
+      return policySentence(context, parts, happening);
     case 'cut':
     case 'healed':
       return text[happening.kind]({ cables: parts.cables });

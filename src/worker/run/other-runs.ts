@@ -33,7 +33,7 @@ export class OtherRunCache {
     for (const [run, measurements] of wanted) {
       const own = measurements.map((one) => {
         const { strategy: _, mode: __, ...rest } = one;
-        return rest;
+        return rest as Measurement;
       });
       const key = `${isObserved(own)} ${run}`;
       const known = this.runs.get(key);

@@ -1,5 +1,6 @@
-/** Finds the replicas that must refuse requests because the live replicas on their side form no quorum. */
+/** Finds the replicas that must refuse requests because the live replicas on their side form no quorum, or by policy. */
 import type { Scenario, Simulation } from '../../engine/index.ts';
+import { ruleOf } from '../../engine/internal.ts';
 import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
 import { focusOf } from '../shared/focus.ts';
 import type { Group, RunSummary } from '../shared/slice-types.ts';
@@ -15,20 +16,24 @@ export function refusingIn(
       .filter(({ up, paused }) => !up || paused)
       .map(({ host }) => scenario.hosts[host]!.id),
   );
-  // A protocol with an injected bug may well answer without a quorum.
-  if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0) return {};
+  const index = Object.keys(scenario.services).indexOf(service);
   const refusing: Record<string, 'all' | 'writes'> = {};
+  for (const { state, host, service: own } of simulation.replicas)
+    if (own === index && ruleOf(state)?.refuse) refusing[scenario.hosts[host]!.id] = 'all';
+  // A protocol with an injected bug may well answer without a quorum.
+  if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0)
+    return Object.keys(refusing).length > 0 ? { refusing } : {};
   for (const { hosts } of groups) {
     const live = settings.hosts.filter((host) => hosts.includes(host) && !silent.has(host));
     if (live.length === 0) continue;
     const powers = simulation.powers(service, key, live);
     const decides =
       powers === null && hasVoterMajority(simulation.deciders(service, key, live), live);
-    for (const [index, host] of live.entries()) {
-      const { read, write } = powers?.[index] ?? { read: decides, write: decides };
+    for (const [position, host] of live.entries()) {
+      const { read, write } = powers?.[position] ?? { read: decides, write: decides };
       // A payment reads before it writes, so without a read quorum everything is refused.
       if (!read) refusing[host] = 'all';
-      else if (!write) refusing[host] = 'writes';
+      else if (!write) refusing[host] ??= 'writes';
     }
   }
   return { refusing };

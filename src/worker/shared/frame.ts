@@ -45,6 +45,7 @@ const KINDS = [
   'paxos-accepted',
   'paxos-commit',
   'paxos-commit-ack',
+  'health-check',
 ] as const;
 export type MessageKind = (typeof KINDS)[number];
 

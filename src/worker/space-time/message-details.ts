@@ -1,5 +1,6 @@
 import { beginningOf } from '../../engine/index.ts';
 import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
+import type { PolicyTimer } from '../../engine/internal.ts';
 import type { Passage } from '../../history-io/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
 import type { Known } from './known.ts';
@@ -7,7 +8,10 @@ import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './mess
 
 const MAX_LISTED = 40;
 
-type NamedTimer = Exclude<RaftTimer | DynamoTimer, `${'operation' | 'paxos'}/${string}`>;
+type NamedTimer = Exclude<
+  RaftTimer | DynamoTimer | PolicyTimer,
+  `${'operation' | 'paxos'}/${string}`
+>;
 /** The timers that a replica always has. Any other timer belongs to a single operation. */
 const TIMERS: Readonly<Record<NamedTimer, true>> = {
   election: true,
@@ -19,6 +23,8 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   hints: true,
   'anti-entropy': true,
   tend: true,
+  policy: true,
+  'health-check': true,
 };
 
 export function toDiagramMessage({ flight, endedAt }: Passage, lit: Lit = null): DiagramMessage {

@@ -102,6 +102,11 @@ export const dynamo = {
   },
   heartbeat: (setup) => resolveDynamoConfig(setup).heartbeat,
   settles: (setup) => convergenceBound(resolveDynamoConfig(setup)),
+  withLevels: (config, { read, write }) => ({
+    ...config,
+    ...(read && { read }),
+    ...(write && { write }),
+  }),
   leave: (was, setup) => {
     const hints = was.protocol.hintsFor(was.state!).map(({ version }) => version);
     const all = [...was.protocol.versions(was.state!), ...hints] as DynamoVersion[];

@@ -70,6 +70,7 @@ export const raft = {
   },
   awaited: awaitedBy,
   agreesBy: 'log',
+  hasVoters: true,
   modes: RAFT_MODES,
   settings: raftSettingsSchema,
   check: checkRaft,

@@ -193,6 +193,20 @@ const written = (it: ValueNounsEn) => ({
       `Anti-entropy: ${p.place} and ${p.other} differ in ${p.records === 1 ? 'one key' : `${count(p.records)} keys`}, and exchange their versions.`,
     suspected: (p: Others) => `${p.place} gets no heartbeat from ${p.others}, and marks them down.`,
     'alive-again': (p: Others) => `${p.place} hears ${p.others} again.`,
+    policy: {
+      changed: (p: At & { seen: string; action: string }) =>
+        p.seen === ''
+          ? `Policy: ${p.place} ${p.action}.`
+          : `Policy: ${p.place} sees ${p.seen}, and ${p.action}.`,
+      load: (p: { n: number }) => `${count(p.n)} requests a second`,
+      late: (p: { percent: number }) => `${p.percent}% of replies late`,
+      silent: (p: { others: string }) => `no message from ${p.others}`,
+      noneSilent: 'no silent replica',
+      level: (p: { level: string }) => `switches to ${p.level}`,
+      refuses: 'refuses its clients',
+      members: (p: { others: string }) => `asks for the voters ${p.others}`,
+      returns: 'returns to the service’s own settings',
+    },
     cut: (p: { cables: string }) => `Cut: ${p.cables}.`,
     healed: (p: { cables: string }) => `Repaired: ${p.cables}.`,
     switched: (p: { rule: string }) => `The mode changes to ${p.rule}.`,

@@ -167,6 +167,20 @@ const written = (it: ValueNounsHi): FeedWords => ({
       `${p.place} ko ${p.others} se heartbeat nahi mila, isliye unko band maan liya.`,
     'alive-again': (p) => `${p.place} ko ${p.others} se phir khabar mili.`,
     cut: (p) => `Cable kati: ${p.cables}.`,
+    policy: {
+      changed: (p) =>
+        p.seen === ''
+          ? `Policy: ${p.place} ${p.action}.`
+          : `Policy: ${p.place} ne dekha ki ${p.seen}. Ab woh ${p.action}.`,
+      load: (p) => `har second ${count(p.n)} requests aa rahi hain`,
+      late: (p) => `${p.percent}% jawab late hain`,
+      silent: (p) => `${p.others} se koi message nahi aa raha`,
+      noneSilent: 'koi replica chup nahi hai',
+      level: (p) => `${p.level} par chalta hai`,
+      refuses: 'apne clients ko mana karta hai',
+      members: (p) => `${p.others} ko voters banane ko kehta hai`,
+      returns: 'service ki apni settings par lautta hai',
+    },
     healed: (p) => `Cable repair hui: ${p.cables}.`,
     switched: (p) => `Mode badalkar ${p.rule} hua.`,
     died: {

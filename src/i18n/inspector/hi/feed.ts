@@ -158,6 +158,20 @@ const written = (it: ValueNounsHi): FeedWords => ({
     suspected: (p) => `${p.place} को ${p.others} से heartbeat नहीं मिला, इसलिए उन्हें बंद मान लिया।`,
     'alive-again': (p) => `${p.place} को ${p.others} से फिर ख़बर मिली।`,
     cut: (p) => `केबल कटी: ${p.cables}।`,
+    policy: {
+      changed: (p) =>
+        p.seen === ''
+          ? `Policy: ${p.place} ${p.action}।`
+          : `Policy: ${p.place} ने देखा कि ${p.seen}। अब वह ${p.action}।`,
+      load: (p) => `हर सेकंड ${count(p.n)} रिक्वेस्ट आ रही हैं`,
+      late: (p) => `${p.percent}% जवाबों में देर हो रही है`,
+      silent: (p) => `${p.others} से कोई मैसेज नहीं आ रहा`,
+      noneSilent: 'कोई replica चुप नहीं है',
+      level: (p) => `${p.level} पर चलता है`,
+      refuses: 'अपने क्लाइंट को मना करता है',
+      members: (p) => `${p.others} को voter बनाने को कहता है`,
+      returns: 'सर्विस की अपनी सेटिंग पर लौटता है',
+    },
     healed: (p) => `केबल रिपेयर हुई: ${p.cables}।`,
     switched: (p) => `Mode बदलकर ${p.rule} हुआ।`,
     died: {

@@ -165,6 +165,7 @@ export function whyText(
     case 'overload':
     case 'replica-down':
     case 'too-old':
+    case 'policy':
     case 'partition-limit':
     case 'share-limit':
       return text[one.why]({ place });

@@ -5,7 +5,7 @@ import type {
   ReplyMessage,
   Request,
 } from '../../../engine/index.ts';
-import type { PaxosMessage } from '../../../engine/internal.ts';
+import type { HealthCheck, PaxosMessage } from '../../../engine/internal.ts';
 import type { DiagramMessageDetails, DiagramMessage } from '../../../store/jobs/diagram-store.ts';
 import { list } from '../../../i18n/format.ts';
 import { fibreName } from '../../../i18n/names.ts';
@@ -101,10 +101,12 @@ class PayloadDescriber {
     return text.says.reply({ ...this.ends, told: details });
   }
 
-  between(message: RaftMessage | DynamoMessage): string {
+  between(message: RaftMessage | DynamoMessage | HealthCheck): string {
     const { ends } = this;
     const { says: text } = this.tongue.says;
     switch (message.kind) {
+      case 'health-check':
+        return text.healthCheck(ends);
       case 'request-vote':
         return text.vote({ ...ends, term: message.term });
       case 'request-vote-reply':

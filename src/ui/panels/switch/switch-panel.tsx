@@ -3,7 +3,7 @@
  * mode selector, in contrast, replays the run from the start.
  */
 import type { Mode } from '../../../engine/index.ts';
-import { serialLevelIn } from '../../../engine/internal.ts';
+import { fitsPolicy, serialLevelIn } from '../../../engine/internal.ts';
 import { MODES } from '../../../engine/index.ts';
 import { mainServiceOf, currentMode } from '../../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../../i18n/protocols/mode-switch.ts';
@@ -22,6 +22,10 @@ export function SwitchPanel() {
   const now = useApp(currentMode);
   const { id: service, settings } = mainServiceOf(useApp((state) => state.scenario));
   if (!text) return null;
+  const obstacleTo = (mode: Mode): string | null => {
+    if (serialLevelIn(settings, mode)) return text.notSerial;
+    return fitsPolicy(settings, mode) ? null : text.notWithPolicy;
+  };
   const choose = (mode: Mode) => {
     actions.openPanel(null);
     actions.intervene({ kind: 'switch', service, mode });
@@ -34,15 +38,13 @@ export function SwitchPanel() {
           key={mode}
           type="button"
           className="panel-row switch-to"
-          disabled={serialLevelIn(settings, mode) !== null}
+          disabled={obstacleTo(mode) !== null}
           onClick={() => choose(mode)}
         >
           <ModeIcon mode={mode} />
           <span>
             <b>{text.to({ rule: rules[mode].term })}</b>
-            <small>
-              {serialLevelIn(settings, mode) ? text.notSerial : MODE_SWITCH_TEXT[mode][language]}
-            </small>
+            <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode][language]}</small>
           </span>
         </button>
       ))}

@@ -1,0 +1,105 @@
+/** What a replica knows of its own load and of its peers. Its only inputs are the replica's messages and clock. */
+import { SECOND } from '../../model.ts';
+import type { Micros, OperationId, ReplicaId } from '../../model.ts';
+import type { PolicyConfig, Rule } from './config.ts';
+import type { Signals } from './notes.ts';
+
+/** Counts between two evaluations. `timely` and `late` count requests to other replicas. */
+interface Interval {
+  readonly since: Micros;
+  requests: number;
+  timely: number;
+  late: number;
+}
+
+/** All times are by the replica's monotonic clock. */
+export interface Monitor {
+  /** The intervals of the window, oldest first. Only the last one still changes. */
+  readonly intervals: Interval[];
+  /** By peer: when it was last heard, and when it was sent each request that awaits a reply. */
+  readonly heardAt: Micros[];
+  readonly awaited: Map<OperationId, Micros>[];
+}
+
+const intervalFrom = (since: Micros): Interval => ({ since, requests: 0, timely: 0, late: 0 });
+
+/** A replica that has just started takes every peer to have been heard. */
+export const startMonitor = (replicas: number, now: Micros): Monitor => ({
+  intervals: [intervalFrom(now)],
+  heardAt: Array.from({ length: replicas }, () => now),
+  awaited: Array.from({ length: replicas }, () => new Map()),
+});
+
+export const cloneMonitor = ({ intervals, heardAt, awaited }: Monitor): Monitor => ({
+  intervals: intervals.map((interval) => ({ ...interval })),
+  heardAt: heardAt.slice(),
+  awaited: awaited.map((requests) => new Map(requests)),
+});
+
+export function countClientRequest({ intervals }: Monitor): void {
+  intervals.at(-1)!.requests++;
+}
+
+export function countRequest(monitor: Monitor, to: ReplicaId, id: OperationId, now: Micros): void {
+  if (!monitor.awaited[to]!.has(id)) monitor.awaited[to]!.set(id, now);
+}
+
+export function countReply(
+  { awaited, intervals }: Monitor,
+  { lateAfter }: PolicyConfig,
+  from: ReplicaId,
+  id: OperationId,
+  now: Micros,
+): void {
+  const sentAt = awaited[from]!.get(id);
+  if (sentAt === undefined) return;
+  awaited[from]!.delete(id);
+  intervals.at(-1)![now - sentAt > lateAfter ? 'late' : 'timely']++;
+}
+
+/** Ends the current interval, and returns the averages over the window. */
+function closeInterval(
+  { awaited, intervals }: Monitor,
+  config: PolicyConfig,
+  now: Micros,
+): { readonly load: number; readonly late: number } {
+  for (const requests of awaited) {
+    for (const [id, sentAt] of requests) {
+      if (now - sentAt <= config.lateAfter) break;
+      requests.delete(id);
+      intervals.at(-1)!.late++;
+    }
+  }
+  const total = (of: keyof Interval): number => intervals.reduce((sum, one) => sum + one[of], 0);
+  const load = (total('requests') * SECOND) / Math.max(1, now - intervals[0]!.since);
+  const late = total('late') / Math.max(1, total('late') + total('timely'));
+  intervals.push(intervalFrom(now));
+  if (intervals.length > config.intervals) intervals.shift();
+  return { load, late };
+}
+
+/** Returns the first rule that fits, if any, and the signals on which that choice rests. */
+export function chooseRule(
+  monitor: Monitor,
+  config: PolicyConfig,
+  now: Micros,
+): { readonly rule: Rule | undefined; readonly seen: Signals } {
+  const { rules, peers } = config;
+  const { load, late } = closeInterval(monitor, config, now);
+  const silentFor = (after: Micros): ReplicaId[] =>
+    peers.filter((peer) => now - monitor.heardAt[peer]! >= after);
+  const isSilent = ({ count, among, after }: NonNullable<Rule['silent']>): boolean =>
+    silentFor(after).filter((peer) => among.includes(peer)).length >= count;
+  const rule = rules.find(
+    (one) =>
+      load >= (one.load ?? 0) && late >= (one.late ?? 0) && (!one.silent || isSilent(one.silent)),
+  );
+  const after =
+    rule?.silent?.after ?? Math.min(...rules.map(({ silent }) => silent?.after ?? Infinity));
+  const seen = {
+    ...(rules.some((one) => one.load !== undefined) && { load }),
+    ...(config.watchesLate && { late }),
+    ...(after < Infinity && { silent: silentFor(after) }),
+  };
+  return { rule, seen };
+}

@@ -1,0 +1,157 @@
+/**
+ * Wraps any protocol with a policy: each replica evaluates the rules by itself, and the first that fits is in
+ * force. The wrapper is part of the replica's state machine, so it sees no more than the protocol does. Its state
+ * is not persisted: a replica that restarts begins with no rule in force.
+ */
+import type { Input, Micros, Out, Protocol, ProtocolTypes, ReplicaId } from '../../model.ts';
+import { delegateOut } from '../delegate-out.ts';
+import type { ProtocolRecord } from '../record.ts';
+import { policyConfig } from './config.ts';
+import type { PolicyConfig } from './config.ts';
+import { chooseRule, cloneMonitor, startMonitor } from './monitor.ts';
+import { countClientRequest, countReply, countRequest } from './monitor.ts';
+import type { Monitor } from './monitor.ts';
+import type { HealthCheck, PolicyNote, RuleInForce } from './notes.ts';
+import type { PolicySettings } from './settings.ts';
+
+type Message = ProtocolTypes['Message'];
+type Effects = Out<ProtocolTypes>;
+
+interface PolicyState {
+  readonly self: ReplicaId;
+  monitor: Monitor;
+  rule: RuleInForce | null;
+  changedAt: Micros;
+  /** The peers that have been sent a message since the last health check. */
+  readonly contacted: Set<ReplicaId>;
+}
+
+type State = object & { readonly policy: PolicyState };
+
+const HEALTH_CHECK: HealthCheck = { kind: 'health-check' };
+const HEALTH_CHECK_BYTES = 24;
+const REFUSAL = { outcome: 'failed', why: 'policy', answeredBy: [] } as const;
+
+const isHealthCheck = ({ kind }: Message): boolean => kind === HEALTH_CHECK.kind;
+
+/** The rule in force at a replica; null if there is none, or if the replica is down. */
+export const ruleOf = (state: object | undefined): RuleInForce | null =>
+  (state as Partial<State> | undefined)?.policy?.rule ?? null;
+
+/** The protocol's description of its messages, extended to health checks. Like heartbeats, they bypass the queue. */
+function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {
+  return {
+    ...inner,
+    bytes: (message) => (isHealthCheck(message) ? HEALTH_CHECK_BYTES : inner.bytes(message)),
+    messageClass: (message) => (isHealthCheck(message) ? 'beat' : inner.messageClass(message)),
+    serviceMicros: (message, unit) =>
+      isHealthCheck(message) ? 0 : (inner.serviceMicros?.(message, unit) ?? unit),
+    carries: (message) => (isHealthCheck(message) ? [] : inner.carries(message)),
+    serves: (message) => (isHealthCheck(message) ? 0 : inner.serves(message)),
+  };
+}
+
+function sendHealthChecks({ contacted }: PolicyState, config: PolicyConfig, out: Effects): void {
+  for (const peer of config.peers) if (!contacted.has(peer)) out.send(peer, HEALTH_CHECK);
+  contacted.clear();
+  out.setTimer('health-check', config.healthCheckEvery, config.healthCheckEvery);
+}
+
+/** Evaluates the rules. Returns true if another rule has come into force. */
+function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: Effects): boolean {
+  out.setTimer('policy', config.every, config.every);
+  const chosen = chooseRule(policy.monitor, config, now);
+  const rule = chosen.rule?.actions ?? null;
+  if (rule?.id === policy.rule?.id || now - policy.changedAt < config.hold) return false;
+  policy.rule = rule;
+  policy.changedAt = now;
+  const note: PolicyNote = { kind: 'policy-changed', rule, seen: chosen.seen };
+  out.note(note);
+  return true;
+}
+
+export function createPolicyWrapper(
+  inner: Protocol<ProtocolTypes>,
+  settings: PolicySettings,
+  hosts: readonly string[],
+  withLevels: ProtocolRecord['withLevels'],
+): Protocol<ProtocolTypes> {
+  const configs = hosts.map((_, self) => policyConfig(settings, hosts, self));
+  const protocol = withHealthChecks(inner);
+  const isRequest = (message: Message): boolean => {
+    const kind = protocol.messageClass(message);
+    return kind === 'request' || kind === 'copy';
+  };
+
+  // The protocol may cache by its configuration's identity, so each rule keeps one object.
+  const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
+  const configUnder = (rule: RuleInForce | null, from: object): object => {
+    if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;
+    if (derived.get(rule)?.from !== from)
+      derived.set(rule, { from, config: withLevels(from, rule) });
+    return derived.get(rule)!.config;
+  };
+
+  const monitored = (policy: PolicyState, now: Micros, out: Effects): Effects => {
+    const { watchesLate, healthCheckEvery } = configs[policy.self]!;
+    if (!watchesLate && healthCheckEvery === Infinity) return out;
+    const effects = delegateOut(out);
+    effects.send = (to, message) => {
+      policy.contacted.add(to);
+      const id = watchesLate && isRequest(message) ? inner.serves(message) : 0;
+      if (id !== 0) countRequest(policy.monitor, to, id, now);
+      out.send(to, message);
+    };
+    return effects;
+  };
+
+  function step(state: State, input: Input<ProtocolTypes>, base: object, out: Effects): void {
+    const { policy } = state;
+    const config = configs[policy.self]!;
+    const { now, steady = now } = input;
+    let passed = input;
+    if (input.kind === 'started') {
+      policy.monitor = startMonitor(hosts.length, steady);
+      const { every, healthCheckEvery } = config;
+      out.setTimer('policy', every, every);
+      if (healthCheckEvery < Infinity)
+        out.setTimer('health-check', healthCheckEvery, healthCheckEvery);
+    } else if (input.kind === 'deliver') {
+      const { from, message } = input;
+      policy.monitor.heardAt[from] = steady;
+      if (isHealthCheck(message)) return;
+      if (config.watchesLate && !isRequest(message))
+        countReply(policy.monitor, config, from, inner.serves(message), steady);
+    } else if (input.kind === 'invoke') {
+      countClientRequest(policy.monitor);
+      if (policy.rule?.refuse) return out.respond(input.request.id, REFUSAL);
+    } else if (input.kind === 'timeout' && input.timer === 'health-check') {
+      return sendHealthChecks(policy, config, out);
+    } else if (input.kind === 'timeout' && input.timer === 'policy') {
+      const members = evaluate(policy, config, steady, out) && policy.rule?.members;
+      if (!members) return;
+      passed = { kind: 'configure', now, steady, members, order: Math.max(1, steady) };
+    }
+    inner.step(state, passed, configUnder(policy.rule, base), monitored(policy, steady, out));
+  }
+
+  return {
+    ...protocol,
+    boot: (self, config, journal): State => ({
+      ...inner.boot(self, config, journal),
+      policy: {
+        self,
+        monitor: startMonitor(hosts.length, 0),
+        rule: null,
+        changedAt: -Infinity,
+        contacted: new Set(),
+      },
+    }),
+    clone: (state): State => {
+      const { policy } = state as State;
+      const [monitor, contacted] = [cloneMonitor(policy.monitor), new Set(policy.contacted)];
+      return { ...inner.clone(state), policy: { ...policy, monitor, contacted } };
+    },
+    step,
+  };
+}

@@ -1,0 +1,85 @@
+/**
+ * Judges what a policy did against a companion run, which has the same seed and faults but no policy. The README
+ * defines the verdicts.
+ */
+import { isServed } from '../measure/availability.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
+import { matches } from './select.ts';
+import type { Parameters, PolicyFilter } from './types.ts';
+
+/** A change was needless if the companion run answered everybody for this long after it. */
+const NEEDED_WITHIN = 5 * SECOND;
+/** Unanswered requests at most this far apart belong to one outage. */
+const OUTAGE_GAP = SECOND;
+const LATE_AFTER = 2 * SECOND;
+const BLIND_AFTER = 5 * SECOND;
+/** A change that is the third within this time is an oscillation. */
+const OSCILLATING_WITHIN = 10 * SECOND;
+
+/** The changes of each selected replica, with its service and its index in that service. */
+export function changesByReplica(run: Simulation, filter: PolicyFilter) {
+  const { services, hosts } = run.scenario;
+  return run.replicas.flatMap(({ slot, host, service: index, id: replica }) => {
+    const service = Object.keys(services)[index]!;
+    if (!matches(filter.service, service) || !matches(filter.host, hosts[host]!.id)) return [];
+    return [{ service, replica, changes: run.policyChanges.filter((one) => one.slot === slot) }];
+  });
+}
+
+/** Leaves out the ends of a rule by a crash or a mode switch. */
+export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
+  changes.filter(({ seen }) => seen !== null);
+
+export const countOscillations = (changes: readonly PolicyChange[]): number =>
+  decided(changes).filter(
+    ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
+  ).length;
+
+/** When each request that the replica left unanswered was invoked, ascending. */
+const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
+  run.history
+    .filter((one) => one.replica === replica && one.service === service)
+    .filter((one) => one.outcome !== null && !isServed(one))
+    .map(({ invokedAt }) => invokedAt);
+
+function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] {
+  const outages: { from: Micros; to: Micros }[] = [];
+  for (const at of failures) {
+    const last = outages.at(-1);
+    if (last && at - last.to <= OUTAGE_GAP) last.to = at;
+    else outages.push({ from: at, to: at });
+  }
+  return outages;
+}
+
+export function countVerdicts(
+  run: Simulation,
+  companion: Simulation,
+  { verdict, ...filter }: Parameters['policyVerdicts'],
+): number {
+  let count = 0;
+  for (const { service, replica, changes } of changesByReplica(run, filter)) {
+    const without = failuresAt(companion, service, replica);
+    const own = outagesOf(failuresAt(run, service, replica));
+    // If only the companion run fails, other replicas' changes have helped this one, and it missed nothing.
+    const inBoth = without.filter((at) =>
+      own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
+    );
+    let isBlind = false;
+    // Each period without a rule, and the change that ended it, if any.
+    for (const [index, start] of [{ time: 0, rule: null }, ...changes].entries()) {
+      if (start.rule) continue;
+      const end = changes[index]?.time ?? Infinity;
+      const outages = outagesOf(inBoth.filter((at) => at >= start.time && at < end));
+      const ended = (outages.at(-1)?.to ?? -Infinity) >= end - OUTAGE_GAP ? outages.pop() : null;
+      isBlind ||= outages.some(({ from, to }) => to - from >= BLIND_AFTER);
+      if (verdict === 'late' && ended && end - ended.from >= LATE_AFTER) count++;
+      const isJudged = verdict === 'needless' && end + NEEDED_WITHIN <= run.now;
+      if (isJudged && !without.some((at) => at >= end && at < end + NEEDED_WITHIN)) count++;
+    }
+    if (verdict === 'blind' && isBlind) count++;
+  }
+  return count;
+}
