@@ -44,6 +44,8 @@ export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsInTemplate, textIn } from './systems/text.ts';
 export type { Language, SystemText } from './systems/text.ts';
+export { trackLength, trackPosition } from './systems/track.ts';
+export type { Track } from './systems/track.ts';
 export { bankOf } from './datatypes/record.ts';
 export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';

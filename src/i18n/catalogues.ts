@@ -181,6 +181,12 @@ export const loadTime = catalogueLoader({
   hi: () => import('./timeline/hi.ts'),
 });
 
+export const loadTrack = catalogueLoader({
+  en: () => import('./track/en.ts'),
+  'hi-Latn': () => import('./track/hi-latn.ts'),
+  hi: () => import('./track/hi.ts'),
+});
+
 export const loadTunable = catalogueLoader({
   en: () => import('./tunable/en.ts'),
   'hi-Latn': () => import('./tunable/hi-latn.ts'),

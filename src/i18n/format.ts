@@ -22,6 +22,8 @@ const LONG = [
   [60_000, 'min'],
 ] as const;
 
+export const metres = (m: number): string => `${count(Math.round(m))}\u00a0m`;
+
 export const kilometres = (km: number): string => `${count(km)}\u00a0km`;
 
 /** Formats microseconds: "40 ms" below a second, else "4.2 s"; whole minutes and hours as "3 h". */

@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { SYSTEMS } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
 import type { PanelId } from '../../src/store/state/panels.ts';
@@ -209,29 +209,26 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`each case study and its panel fit: ${language} @prove`, async ({ page }) => {
-      await presetLanguage(page, language, false);
-      const found: string[] = [];
-      for (const { scenario } of SYSTEMS) {
-        await page.goto('about:blank');
-        await openRun(
-          page,
-          { ...runOf('ap'), scenario: scenario.name, interventions: [] },
-          3_000_000,
-        );
+    for (const { scenario } of BUILT_IN_SYSTEMS) {
+      test(`the case study ${scenario.name} and its panel fit: ${language} @prove`, async ({ page }) => {
+        await presetLanguage(page, language, false);
+        await openRun(page, { ...runOf('ap'), scenario: scenario.name, interventions: [] }, 3_000_000);
         await expect(page.locator('.system-story')).toBeVisible();
-        found.push(...(await atEverySize(page, scenario.name)));
+        const found = await atEverySize(page, scenario.name);
         await openPanel(page, 'system');
         found.push(...(await atEverySize(page, `${scenario.name}, its panel`)));
-      }
-      await page.goto('about:blank');
+        expect(found).toEqual([]);
+      });
+    }
+
+    test(`a long list fits: ${language} @prove`, async ({ page }) => {
+      await presetLanguage(page, language, false);
       await openRun(page, LISTED, 3_000_000);
       await page.locator('.side select').first().selectOption('2');
       await expect(page.locator('.phone-row[data-client="meera"]')).toContainText(
         'marigolds, 2 kg',
       );
-      found.push(...(await atEverySize(page, 'a long list')));
-      expect(found).toEqual([]);
+      expect(await atEverySize(page, 'a long list')).toEqual([]);
     });
 
     test(`a pending payment fits, also in presenter view and side by side: ${language} @prove`, async ({

@@ -226,3 +226,22 @@ it('a phone’s button offers the payee that the demo has just paid', async () =
   await show(house, 'returned');
   await button('Divya: Pay Meera ₹300');
 });
+
+it('a track shows how far the dot is behind, its jump back, and no dot after a refusal', async () => {
+  const house = await opened('delivery');
+  const closeUp = async () =>
+    (await screen.findAllByRole('region', { name: 'Close-up of the route' }, SOON))[0]!;
+  const phone = () => screen.getByRole('region', { name: /^Asha/ });
+  await show(house, 'clock');
+  const [, back, behind, age] = /back (\d+)\sm(\d+)\sm behind.*: (\d+)\ss old/
+    .exec((await closeUp()).textContent)!
+    .map(Number);
+  expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
+  // 25 km/h are 6.94 m a second, and the age is in whole seconds.
+  expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
+  expect(phone()).toHaveTextContent(`${age} s old`);
+  await show(house, 'refuse');
+  expect(await closeUp()).toHaveTextContent(/Imran✕ Asha sees no position$/);
+  await userEvent.click(within(phone()).getByRole('button'));
+  house.until(({ run }) => run.interventions.at(-1)?.kind === 'invoke');
+});

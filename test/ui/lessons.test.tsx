@@ -390,6 +390,16 @@ it('PageDown steps through a whole classroom talk', async () => {
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
+it('an interview question links to the case studies that show its answer', async () => {
+  const { house, says } = await renderLessonApp();
+  act(() => house.theatre.app.actions.openPanel('interview'));
+  const [question] = says.interview.questions.eventual;
+  const part = within((await screen.findByText(question!, {}, SOON)).closest('details')!);
+  fireEvent.click(await part.findByText('Likes and lists', {}, SOON));
+  house.until(({ scenario }) => scenario.name === 'merging');
+  expect(house.state().panel).toBeNull();
+});
+
 it('an interview question hides its answer until requested', async () => {
   const { house, now, says } = await renderLessonApp();
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>

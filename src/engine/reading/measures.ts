@@ -17,6 +17,7 @@ import { debited } from './debits.ts';
 import { partitionTime } from './minority.ts';
 import { changesByReplica, countOscillations, countVerdicts, decided } from './policy-verdicts.ts';
 import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
+import { READ_VALUE_MEASURES } from './read-values.ts';
 import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
 import type { Parameters, ReplicaFilter, Result } from './types.ts';
@@ -196,6 +197,7 @@ export const MEASURES: {
     });
     return counted(lower);
   },
+  ...READ_VALUE_MEASURES,
   lostWrites(run, filter) {
     const lost = run.measures().lostWrites.filter(({ cause }) => matches(filter.cause, cause));
     return counted(

@@ -93,6 +93,7 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
     typeof filter
   >),
   latency: { ...filter, percentile: number(0, 100) },
+  valueAge: { ...filter, percentile: number(0, 100) },
   lostWrites: { ...filter, cause: optional(v.picklist(CAUSES)) },
   prepared: { ...filter, participant: names },
   completionTime: { ...filter, since: moment },

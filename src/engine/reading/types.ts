@@ -68,6 +68,9 @@ export const OPERATION_MEASURES = [
   'ageViolations',
   'violations',
   'regressions',
+  'largestRise',
+  'largestDrop',
+  'longestUnchanged',
   'violatingAnswers',
   'open',
   'sites',
@@ -93,6 +96,7 @@ export const POLICY_VERDICTS = ['needless', 'late', 'blind'] as const;
 
 export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
+  valueAge: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
   lostMerges: { readonly service: string };
   largestSide: { readonly service: string };
@@ -153,7 +157,7 @@ export type Reading =
 
 export type Operand = Reading | number;
 
-export const READING_UNITS = ['count', 'share', 'ms', 'rupees'] as const;
+export const READING_UNITS = ['count', 'share', 'ms', 'rupees', 'metres'] as const;
 
 export type NamedReading = Reading & {
   /** Affects only how the value is formatted. */

@@ -38,7 +38,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
-  if (item === undefined || field === 'grid' || field === 'preview') return [field];
+  if (item === undefined || ['grid', 'preview', 'track'].includes(field)) return [field];
   return field === 'text' && more.length > 0 ? [field, item, more.join('.')] : [field, item];
 }
 
@@ -154,11 +154,11 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
 }
 
 const FIELDS = {
-  site: ['site'],
+  site: ['site', 'fromSite', 'toSite'],
   host: ['host', 'hosts', 'pairs', 'between'],
   fibre: ['fibres'],
   cut: [],
-  client: ['client'],
+  client: ['client', 'watcher'],
   service: ['service', 'participant'],
   key: ['key', 'payee'],
 };

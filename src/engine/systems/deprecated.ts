@@ -62,9 +62,9 @@ export function runName({ scenario }: record.SystemRecord, setup: record.Setup):
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
 }
 
-/** The earlier release's `systems --json` had no `rupees` unit, so report it as `count`. */
+/** The earlier release's `systems --json` had no `rupees` or `metres`, so report those as `count`. */
 export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
-  unit === 'rupees' ? 'count' : unit;
+  unit === 'rupees' || unit === 'metres' ? 'count' : unit;
 
 function released(system: record.SystemRecord): System {
   const { scenario, readings, preview: picture = {}, tries = [] } = system;

@@ -1,4 +1,5 @@
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
+import { DELIVERY } from './delivery/index.ts';
 import { MERGING } from './merging/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
@@ -18,6 +19,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   WHATIF,
   MONSOON,
   CASSANDRA_INDIA,
+  DELIVERY,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

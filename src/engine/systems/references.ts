@@ -22,6 +22,7 @@ import type { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
+import type { Track } from './track.ts';
 
 type Found = Generator<ValidationFailure | null | undefined | false>;
 type Ids = ReturnType<typeof idsIn>;
@@ -65,6 +66,21 @@ function allIds(scenarios: readonly Scenario[]): Ids {
   return new Map([...idsIn(scenarios), ...distinct]);
 }
 
+function* trackProblems(track: Track, { sites, clients }: Scenario): Found {
+  const writers = clients.filter(({ workload }) => workload?.writesTime);
+  const rider = writers.find(({ id }) => id === track.client);
+  const readers = clients.filter(
+    (one) => one !== rider && (!rider || one.service === rider.service),
+  );
+  if (clients.some(({ id }) => id === track.client) && !rider)
+    yield fieldConflict('track.client', 'together', `scenario.clients.${track.client}.workload.writesTime`);
+  else yield among('client', track.client, idsOf(writers), 'track.client');
+  yield among('client', track.watcher, idsOf(readers), 'track.watcher');
+  for (const end of ['fromSite', 'toSite'] as const)
+    yield among('site', track[end], idsOf(sites), `track.${end}`);
+  yield* unique([track.fromSite, track.toSite], () => 'track.toSite');
+}
+
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
@@ -105,6 +121,7 @@ class Checker {
     }
     yield* this.readings();
     yield* this.grid();
+    if (this.system.track) yield* trackProblems(this.system.track, plain.value);
     if (preview) yield this.setup(preview, 'preview');
     yield* this.claims();
     for (const [language, sentences] of Object.entries(text)) {

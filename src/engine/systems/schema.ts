@@ -29,6 +29,7 @@ import { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
 import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
+import type { Track } from './track.ts';
 
 const MOST = {
   variants: 16,
@@ -184,6 +185,15 @@ const grid = fieldsOf<Required<Controls>['grid']>({
   at: optional(time),
 });
 
+const track = fieldsOf<Track>({
+  client: id,
+  watcher: id,
+  fromSite: id,
+  toSite: id,
+  speed: number(1, 1000),
+  start: optional(number(0, 40_000_000)),
+});
+
 export const ownScenario = v.omit(scenarioSchema, ['system']);
 
 /** Field order is print order: the fields that authors edit most come first. */
@@ -198,6 +208,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   clock: optional(
     fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
   ),
+  track: optional(track),
   tries: optional(listSchema(oneTry, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

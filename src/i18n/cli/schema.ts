@@ -357,6 +357,7 @@ export const systemDescriptions = {
   views: 'The keys between which the viewer can switch.',
   sliders: 'Settings with a few named steps, which combine with any choice.',
   clock: 'The time of day in the story: how much of the run one of its hours is.',
+  track: 'A client that travels between two sites and writes the time, and one that watches it.',
   tries: 'Demonstrations that the page plays by itself.',
   endings: 'The first whose conditions hold sums up the run.',
   readings: 'Numbers of a run, by name.',

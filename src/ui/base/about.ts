@@ -7,7 +7,7 @@ import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count } from '../../i18n/format.ts';
 import type { ShellContext } from './context.ts';
-import { storyTime } from './story-clock.ts';
+import { kilometresAt, storyTime } from './story-clock.ts';
 
 /** Fallback until the messages load: plain numbers without a unit. */
 const bare = (words: Messages): Messages => ({
@@ -42,6 +42,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   );
   const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
   const clock = holdsTime && kept === 'board' ? system?.record.clock : undefined;
+  const tracked = holdsTime && system?.record.track ? system.record : undefined;
   const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
   // `words` is null if the messages failed to load.
   const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
@@ -49,7 +50,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     if (kept === 'rupees') return undefined;
     let wanted = true;
     // Smaller values are what phones and other strategies write.
-    const format = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
+    const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
+    const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
         wordsAbout(from, language, kept, darkens, { value, write, read, noun, format }),
@@ -59,7 +61,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     return () => {
       wanted = false;
     };
-  }, [subject, from, language, kept, darkens, value, write, read, noun, clock]);
+  }, [subject, from, language, kept, darkens, value, write, read, noun, clock, tracked]);
   if (kept === 'rupees') return shell;
   const here = loaded?.subject === subject;
   return { ...shell, kept, words: (here && loaded.words) || bare(from), wordless: !here };

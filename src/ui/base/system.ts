@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { PLACEHOLDER, readingsInTemplate } from '../../engine/internal.ts';
 import type { CaseGroup, NamedReading, Readings } from '../../engine/internal.ts';
-import { count, rupees, shortTime } from '../../i18n/format.ts';
+import { count, metres, rupees, shortTime } from '../../i18n/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
 export type SystemReadingValues = Readonly<Record<string, number | null>>;
@@ -9,6 +9,7 @@ export type SystemReadingValues = Readonly<Record<string, number | null>>;
 const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>> = {
   count,
   rupees,
+  metres,
   ms: (value) => shortTime(value * 1000),
   // Rounded down, so that 100 % is shown only if it is exact.
   share: (value) => `${Math.floor(value * 100 + 1e-9)}\u00a0%`,

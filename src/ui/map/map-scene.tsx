@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
+import { contains } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import type { MapModel } from '../../render/map-model.ts';
 import type { Plates } from '../../render/plates.ts';
@@ -45,13 +46,17 @@ export interface MapSceneProps {
   readonly onSigns: ReactNode;
 }
 
+/** Left out where the map's edge would cut it off. */
 function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
+  const { seaName: at, width, height, unit } = layout;
+  const size = 0.8 * unit;
+  // A letter with its spacing is narrower than the font size.
+  const box = at && { x: at.x, y: at.y - size, width: name.length * size, height: 1.5 * size };
+  if (!box || !contains({ x: 0, y: 0, width, height }, box)) return null;
   return (
-    layout.seaName && (
-      <text className="map-sea-name" {...layout.seaName} fontSize={0.8 * layout.unit}>
-        {name}
-      </text>
-    )
+    <text className="map-sea-name" {...at} fontSize={size}>
+      {name}
+    </text>
   );
 }
 

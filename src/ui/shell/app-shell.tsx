@@ -21,6 +21,7 @@ import type { ShellContext } from '../base/context.ts';
 import { useWithSystem } from '../base/with-system.ts';
 import { useLazy } from '../base/lazy.ts';
 import { useNames } from '../base/names.ts';
+import { TrackPlace } from '../page/track/track-place.tsx';
 import { TrailPlace } from '../page/trail/trail-place.tsx';
 import type { Load } from '../base/lazy.ts';
 import { enabledBugs } from '../../store/run/fault-status.ts';
@@ -200,6 +201,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
       <MapSwitch />
       <SystemPlace />
       <TrailPlace overMap />
+      <TrackPlace part="close-up" />
       <ScoreboardPlace />
       <Trouble />
       <EndPlace />

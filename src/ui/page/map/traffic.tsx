@@ -20,6 +20,7 @@ import type { TrafficProps } from '../../map/map-stage.tsx';
 import { AS_IMAGE } from '../../map/roles.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
+import { TrackPlace } from '../track/track-place.tsx';
 import { dataTags, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
@@ -211,6 +212,7 @@ export function MapTraffic(props: TrafficProps) {
         const text = isFlow && speech ? speech.says.map.queue(length) : String(length);
         return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
+      {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}
       {props.tagLayer &&
         createPortal(
           texts.map(({ id, host, text, full, tone }, i) => {

@@ -4,6 +4,7 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../base
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { shownPhones } from '../../base/screen.ts';
 import { followedIn } from '../../text/use-flows.ts';
+import { TrackPlace } from '../track/track-place.tsx';
 import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
@@ -24,6 +25,7 @@ export function Phones() {
       {shownPhones(screen, phones).map((phone, index) => (
         <Phone key={index} phone={phone} index={index} />
       ))}
+      {phones.length === 0 && <TrackPlace part="phones" />}
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { openSystem } from '../systems/open-system.ts';
+import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 
@@ -30,6 +31,22 @@ export const INTERVIEW_DEMOS: Readonly<
   failures: ['down', 'stopThem'],
   spanner: ['refuse', 'cutOff'],
   proof: ['beat', 'twoMachines'],
+};
+
+/** The built-in case studies that show each answer at work. */
+export const INTERVIEW_SYSTEMS: Readonly<Record<QuestionId, readonly { readonly system: string }[]>> = {
+  example: [{ system: 'trains' }, { system: 'monsoon-2023' }],
+  shop: [{ system: 'flipkart' }, { system: 'irctc' }, { system: 'big-billion-days' }],
+  eventual: [{ system: 'merging' }, { system: 'paytm' }, { system: 'delivery' }, { system: 'whatsapp' }],
+  both: [{ system: 'monsoon-2023' }, { system: 'adaptive' }],
+  acid: [{ system: 'flipkart' }, { system: 'services' }],
+  cassandra: [{ system: 'cassandra-india' }, { system: 'adaptive' }],
+  overlap: [{ system: 'cassandra-india' }],
+  pacelc: [{ system: 'edge' }, { system: 'whatif' }],
+  timeout: [{ system: 'upi' }, { system: 'upi-evening' }, { system: 'services' }],
+  failures: [{ system: 'bank' }, { system: 'migration' }, { system: 'ledgers' }],
+  spanner: [{ system: 'whatif' }],
+  proof: [{ system: 'trains' }],
 };
 
 const SECONDS = 30;
@@ -97,6 +114,7 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
           </button>
         )}
       </div>
+      <SystemLinks label={text.inSystems} ids={INTERVIEW_SYSTEMS[asked].map(({ system }) => system)} />
     </details>
   );
 }

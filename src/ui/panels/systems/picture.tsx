@@ -15,6 +15,7 @@ import type { MapLayout } from '../../../render/layout.ts';
 import { WHOLE } from '../../../render/view.ts';
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
+import { kilometresAt } from '../../base/story-clock.ts';
 import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
@@ -58,7 +59,7 @@ function Thumbnail({ system, seen }: { readonly system: SystemRecord; readonly s
       {layout.cables.map((curve) => (
         <Cable key={curve.fibre} curve={curve} cut={cuts.get(curve.fibre)} />
       ))}
-      {boardsOf(layout, scenario, now).map((board) => (
+      {boardsOf(layout, system, now).map((board) => (
         <Copy key={board.host} board={board} />
       ))}
     </svg>
@@ -100,7 +101,8 @@ function initialValue(scenario: Scenario): number | null {
 }
 
 /** Each replica's value label, on the side of its node where it covers no other; none if neither side is free. */
-function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | null): Board[] {
+function boardsOf({ nodes }: MapLayout, system: SystemRecord, now: Previewed | null): Board[] {
+  const { scenario, track } = system;
   const { hosts } = mainService(scenario);
   const boards: Board[] = [];
   hosts.forEach((host, slot) => {
@@ -109,7 +111,7 @@ function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | nul
     const value = now
       ? (now.flows?.unfinished[slot] ?? now.replicas[slot]?.value ?? null)
       : initialValue(scenario);
-    const text = value === null ? '' : count(value);
+    const text = value === null ? '' : track ? kilometresAt(system, value) : count(value);
     const width = 22 + 17 * text.length;
     const labelled = boards.filter((one) => one.text !== '');
     const fits = (x: number): boolean =>

@@ -1,0 +1,47 @@
+/** Measures of the numbers that reads returned: how old they were, and how they moved from one read to the next. */
+import type { OperationRecord } from '../history/history.ts';
+import { nearestRankQuantile } from '../measure/latency.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { selectOperations } from './select.ts';
+import type { Filter, Parameters, Result } from './types.ts';
+
+const valueOf = ({ seen }: OperationRecord): number => seen!.data!;
+
+const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
+  selectOperations(run, filter).filter(
+    ({ op, outcome, seen }) =>
+      op.f === 'read' && outcome === 'ok' && typeof seen?.data === 'number',
+  );
+
+/**
+ * The largest `size` of a read, or 0 if none is positive. `since` is the first of the same client's consecutive
+ * reads of that key that returned the previous value.
+ */
+const largest =
+  (size: (read: OperationRecord, since: OperationRecord) => number) =>
+  (run: Simulation, filter: Filter): Result => {
+    const firsts = new Map<string, OperationRecord>();
+    let found: Result = { value: 0, operations: [] };
+    for (const read of readsOf(run, filter)) {
+      const name = `${read.client} ${read.service}/${read.op.key}`;
+      const since = firsts.get(name);
+      const value = since ? size(read, since) : 0;
+      if (value > found.value!) found = { value, operations: [read.id] };
+      if (!since || valueOf(since) !== valueOf(read)) firsts.set(name, read);
+    }
+    return found;
+  };
+
+export const READ_VALUE_MEASURES = {
+  /** For values that are the time of their write, in ms. */
+  valueAge(run: Simulation, filter: Parameters['valueAge']): Result {
+    const reads = readsOf(run, filter);
+    const ages = reads.map((read) => read.finishedAt / 1000 - valueOf(read));
+    if (reads.length === 0) return { value: null, operations: [] };
+    const value = nearestRankQuantile(Float64Array.from(ages).sort(), filter.percentile / 100)!;
+    return { value, operations: [reads[ages.indexOf(value)]!.id] };
+  },
+  largestRise: largest((read, since) => valueOf(read) - valueOf(since)),
+  largestDrop: largest((read, since) => valueOf(since) - valueOf(read)),
+  longestUnchanged: largest((read, since) => (read.finishedAt - since.finishedAt) / 1000),
+};

@@ -1,0 +1,87 @@
+import type { Filter, Measurement, NamedReading, Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { claimsOn } from '../system.ts';
+import type { Variant } from '../system.ts';
+import { CUT, HANDOVER, HEAL, RIDERS, SKEW, STORM, TRACK, sendsEvery } from './scenario.ts';
+
+export const VARIANTS: Readonly<Record<string, Variant>> = {
+  partition: { timeline: [CUT, SKEW, HANDOVER, HEAL] },
+  skew: { timeline: [SKEW, HANDOVER] },
+  rain: { timeline: [STORM, HANDOVER], settings: RIDERS.flatMap((id) => sendsEvery(id, 20)) },
+};
+
+/** The distance that a rider covers in a measured time. */
+const metres = (time: Measurement): NamedReading => ({
+  op: 'ratio',
+  of: [time, 3600 / TRACK.speed],
+  unit: 'metres',
+});
+const behind = (percentile: number, filter: Filter) =>
+  metres({ measure: 'valueAge', percentile, ...filter });
+
+const asha = { client: TRACK.watcher };
+const calm = { from: ms(5000), to: CUT.at };
+const inCut = { from: CUT.at, to: HEAL.at };
+/** Leaves out the time in which the partition is detected, and requests that are still open at its end. */
+const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
+const inRain = { from: ms(40_000) };
+
+export const READINGS = {
+  median: behind(50, asha),
+  worst: behind(100, asha),
+  back: metres({ measure: 'largestDrop', ...asha }),
+  leap: metres({ measure: 'largestRise', ...asha, from: HEAL.at }),
+  standstill: { measure: 'longestUnchanged', ...asha, unit: 'ms' },
+  refused: { measure: 'unanswered', ...asha, unit: 'count' },
+  'calm-median': behind(50, calm),
+  'calm-worst': behind(100, calm),
+  'cut-worst': behind(100, inCut),
+  availability: { measure: 'availability', operation: 'read', unit: 'share' },
+  'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
+  'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
+  // Customers in Vashi watch Andheri's riders.
+  'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
+  'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
+  'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
+  'all-back': metres({ measure: 'largestDrop' }),
+  'rain-median': behind(50, inRain),
+  'rain-worst': behind(100, inRain),
+  'rain-writes': { measure: 'requests', operation: 'write', ...inRain, to: ms(100_000), unit: 'count' },
+} satisfies Readings;
+
+const under = (strategy: string, variant = 'partition') =>
+  claimsOn<typeof READINGS>({ variant, strategy });
+const [clock, logical, sequence] = [under('clock'), under('logical'), under('sequence')];
+const [majority, skew, rain] = [under('majority'), under('clock', 'skew'), under('clock', 'rain')];
+const atHeal = { at: HEAL.at };
+const soonAfter = { at: ms(80_000) };
+
+export const CLAIMS = [
+  // A position is 0 to 5 s old, and 0.1 s on its way. A second is 6.94 m.
+  clock('calm-median', 'calm-median', [14, 21]),
+  clock('calm-worst', 'calm-worst', [0, 40]),
+  clock('available', 'availability', 1),
+  // 32 s of partition, and up to 5 s before it.
+  clock('cut-worst', 'cut-worst', [220, 265]),
+  // Imran's last write through BKC is stamped a minute ahead, and wins against the next 12 or 13.
+  clock('clock-back', 'back', [100, 175]),
+  clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
+  clock('clock-leap', 'leap', [415, 490]),
+  // The old position stays until Imran's next write. Asha looks in that time in about 7 runs of 10.
+  logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
+  logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
+  sequence('sequence-back', 'all-back', 0, soonAfter),
+  // Reads that are 3 s apart see a value of 5 s once or twice.
+  sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
+  // Nine customers read 10 or 11 times each.
+  majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
+  majority('majority-answers', 'cut-off-answers', 0, atHeal),
+  majority('majority-riders', 'cut-off-riders', 0, atHeal),
+  // 60 or 65 s, as seen by reads that are 3 s apart.
+  skew('skew-standstill', 'standstill', [59_900, 66_100]),
+  skew('skew-back', 'back', 0),
+  rain('rain-median', 'rain-median', [60, 85]),
+  rain('rain-worst', 'rain-worst', [0, 165]),
+  // A quarter of the 300 that 25 riders send in a minute at 5 s.
+  rain('rain-writes', 'rain-writes', 75),
+];

@@ -1,0 +1,17 @@
+import type { MapLayout } from '../../../render/layout.ts';
+import { loadTrack } from '../../../i18n/catalogues.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { useShell } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+
+async function load(language: Language) {
+  const [code, says] = await Promise.all([import('./track.tsx'), loadTrack(language)]);
+  return { ...code, says };
+}
+
+/** Loads and shows one part of the case study's track, if it has one. Given a `layout`, its marks on the map. */
+export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
+  const track = useShell().system?.record.track;
+  const loaded = useLazy(track ? load : null);
+  return track && loaded && <loaded.TrackPart track={track} says={loaded.says} {...props} />;
+}

@@ -1,0 +1,53 @@
+import { useMemo } from 'react';
+import type { Micros, OperationRecord } from '../../../engine/index.ts';
+import { trackLength, trackPosition } from '../../../engine/internal.ts';
+import type { Track } from '../../../engine/internal.ts';
+import { useApp, useShell } from '../../base/context.ts';
+
+/** A track at the moment on screen. Positions are metres from its first site. */
+export interface Journey {
+  readonly length: number;
+  readonly key: string;
+  readonly at: number;
+  /** What the watcher's last read returned, and the furthest that any had. Null if that read failed, or before it. */
+  readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
+  readonly isRefused: boolean;
+  /** Time since the traveller's last write. Null if that write failed, or before it. */
+  readonly sent: Micros | null;
+}
+
+export function useJourney(track: Track): Journey {
+  const { scenario } = useShell().system!.record;
+  const clients = useApp((state) => state.scenario.clients);
+  const slice = useApp((state) => state.slice);
+  return useMemo(() => {
+    const { operations, time } = slice;
+    const key = clients.find(({ id }) => id === track.client)?.workload?.keys[0] ?? '';
+    const finished = (client: string, isRead: boolean): OperationRecord[] =>
+      operations.filter(
+        (one) =>
+          clients[one.client]?.id === client &&
+          one.op.key === key &&
+          (one.op.f === 'read') === isRead &&
+          one.outcome !== null,
+      );
+    const at = (ms: number): number => trackPosition(track, scenario, ms);
+    const values = finished(track.watcher, true).map(({ outcome, seen }) =>
+      outcome === 'ok' ? (seen?.data ?? null) : null,
+    );
+    const last = values.at(-1);
+    const furthest = values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+    const write = finished(track.client, false).at(-1);
+    return {
+      length: trackLength(track, scenario),
+      key,
+      at: at(time / 1000),
+      dot:
+        typeof last === 'number'
+          ? { at: at(last), age: Math.max(0, time - last * 1000), furthest: at(furthest) }
+          : null,
+      isRefused: last === null,
+      sent: write?.outcome === 'ok' ? time - write.invokedAt : null,
+    };
+  }, [track, scenario, clients, slice]);
+}

@@ -1,0 +1,26 @@
+import { useShell } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+import type { Texts } from '../../base/load-system.ts';
+import { openSystem } from '../systems/open-system.ts';
+
+const loadTexts: Load<Texts> = async (language) =>
+  (await import('../../base/load-system.ts')).loadTexts(language);
+
+/** Links to case studies, under their own names. An id that is not built in gets none. */
+export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {
+  const { app } = useShell();
+  const texts = useLazy(loadTexts);
+  const ids = props.ids.filter((id) => texts?.[id]);
+  if (!texts || ids.length === 0) return null;
+  return (
+    <p className="learn-systems">
+      <span className="second">{props.label}</span>
+      {ids.map((id) => (
+        <button key={id} type="button" className="link" onClick={() => openSystem(app, id)}>
+          {texts[id]!['name']}
+        </button>
+      ))}
+    </p>
+  );
+}

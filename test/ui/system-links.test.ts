@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { en } from '../../src/i18n/card/en.ts';
+import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/ui/panels/learn/interview-panel.tsx';
+
+/** Case studies that are named already, and get their links once they are built in. */
+const NOT_BUILT_IN_YET = [
+  'adaptive', 'bank', 'big-billion-days', 'edge', 'flipkart', 'irctc', 'ledgers', 'migration', 'services', 'whatsapp',
+];
+
+const builtIn = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
+const named = [
+  ...Object.keys(en.card.chose),
+  ...[...Object.values(INTERVIEW_DEMOS), ...Object.values(INTERVIEW_SYSTEMS).flat()].flatMap((one) =>
+    'system' in one ? [one.system] : [],
+  ),
+];
+
+it('the card and the interview answers name only built-in case studies', () => {
+  expect(named.filter((id) => !builtIn.includes(id) && !NOT_BUILT_IN_YET.includes(id))).toEqual([]);
+});
+
+it('every case study is linked from the card or an interview answer', () => {
+  expect([...builtIn, ...NOT_BUILT_IN_YET].filter((id) => !named.includes(id))).toEqual([]);
+});
