@@ -1,4 +1,4 @@
-import { contains, distance, lerpPoint, overlaps, squareAround } from './geometry.ts';
+import { contains, distance, holds, lerpPoint, overlaps, squareAround } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
@@ -14,6 +14,16 @@ const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
     y: far * Math.sin((2 * Math.PI * i) / DIRECTIONS),
   })),
 );
+
+/** Radius of the circle around a pin that takes presses, in drawing units. */
+const HIT_RADIUS = 1.3;
+
+/** The centre of a client's button, which spans that circle and the pin's foot. */
+function buttonCentreOf(foot: Point, pin: Point, unit: number): Point {
+  const middle = (from: number, to: number): number =>
+    (Math.min(from, to - HIT_RADIUS * unit) + Math.max(from, to + HIT_RADIUS * unit)) / 2;
+  return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
+}
 
 export function clearPins(
   usual: readonly PersonSpot[],
@@ -32,16 +42,21 @@ export function clearPins(
       placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unit),
     );
   for (const spot of usual) {
+    // A pin on another client's foot would seem to be that client's.
+    const isMisplaced = (pin: Point): boolean =>
+      isCovered(pin) ||
+      usual.some(({ foot }) => distance(foot, spot.foot) > RADIUS * unit && distance(foot, pin) < RADIUS * unit) ||
+      overlays.some((overlay) => holds(overlay, buttonCentreOf(spot.foot, pin, unit)));
     const isFree = (pin: Point): boolean =>
       contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&
-      !isCovered(pin) &&
+      !isMisplaced(pin) &&
       !nodes.some((node) => overlaps(node, boxOf(pin))) &&
       !crossesPin(spot.foot, pin);
     const moved = ({ x, y }: Point): Point => ({
       x: spot.pin.x + x * unit,
       y: spot.pin.y + y * unit,
     });
-    const pin = isCovered(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
+    const pin = isMisplaced(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
     placed.push(pin ? { ...spot, pin } : spot);
   }
   return placed;
