@@ -45,7 +45,10 @@ export function clearPins(
     // A pin on another client's foot would seem to be that client's.
     const isMisplaced = (pin: Point): boolean =>
       isCovered(pin) ||
-      usual.some(({ foot }) => distance(foot, spot.foot) > RADIUS * unit && distance(foot, pin) < RADIUS * unit) ||
+      usual.some(
+        ({ foot }) =>
+          distance(foot, spot.foot) > RADIUS * unit && distance(foot, pin) < RADIUS * unit,
+      ) ||
       overlays.some((overlay) => holds(overlay, buttonCentreOf(spot.foot, pin, unit)));
     const isFree = (pin: Point): boolean =>
       contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&

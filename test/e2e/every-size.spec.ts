@@ -210,9 +210,15 @@ test.describe('layout at every screen and font size', () => {
     });
 
     for (const { scenario } of BUILT_IN_SYSTEMS) {
-      test(`the case study ${scenario.name} and its panel fit: ${language} @prove`, async ({ page }) => {
+      test(`the case study ${scenario.name} and its panel fit: ${language} @prove`, async ({
+        page,
+      }) => {
         await presetLanguage(page, language, false);
-        await openRun(page, { ...runOf('ap'), scenario: scenario.name, interventions: [] }, 3_000_000);
+        await openRun(
+          page,
+          { ...runOf('ap'), scenario: scenario.name, interventions: [] },
+          3_000_000,
+        );
         await expect(page.locator('.system-story')).toBeVisible();
         const found = await atEverySize(page, scenario.name);
         await openPanel(page, 'system');

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import { judgeSystem, trackLength, trackPosition, writtenSystem } from '../../src/engine/internal.ts';
+import { judgeSystem, writtenSystem } from '../../src/engine/internal.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { DELIVERY } from '../../src/engine/systems/delivery/index.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
+import { trackLength, trackPosition } from '../../src/ui/base/track-position.ts';
 import { SECOND } from './runs.ts';
 
 const { scenario } = DELIVERY;
@@ -32,21 +33,33 @@ describe('measures of the values that reads returned', () => {
   test('longestUnchanged runs from the first read of a value to the first of the next', () => {
     const changes = reads.filter((_, i) => values[i] !== values[i - 1]);
     const gaps = changes.slice(1).map((one, i) => one.finishedAt - changes[i]!.finishedAt);
-    expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(Math.max(...gaps) / 1000);
+    expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(
+      Math.max(...gaps) / 1000,
+    );
   });
 
-  test.each([50, 100])('valueAge at percentile %i counts from the write that was read', (percentile) => {
-    const writtenAt = (data: number): number =>
-      run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)?.invokedAt ?? 0;
-    const ages = reads.map((one, i) => one.finishedAt - writtenAt(values[i]!)).sort((a, b) => a - b);
-    const { value } = evaluate({ measure: 'valueAge', percentile, client }, run);
-    // A write stores its time in whole milliseconds.
-    expect(Math.abs(value! - ages[Math.ceil((ages.length * percentile) / 100) - 1]! / 1000)).toBeLessThan(1);
-  });
+  test.each([50, 100])(
+    'valueAge at percentile %i counts from the write that was read',
+    (percentile) => {
+      const writtenAt = (data: number): number =>
+        run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
+          ?.invokedAt ?? 0;
+      const ages = reads
+        .map((one, i) => one.finishedAt - writtenAt(values[i]!))
+        .sort((a, b) => a - b);
+      const { value } = evaluate({ measure: 'valueAge', percentile, client }, run);
+      // A write stores its time in whole milliseconds.
+      expect(
+        Math.abs(value! - ages[Math.ceil((ages.length * percentile) / 100) - 1]! / 1000),
+      ).toBeLessThan(1);
+    },
+  );
 
   test('never compare the reads of different clients, and have no age without reads', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
-    expect(evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value).toBeNull();
+    expect(
+      evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,
+    ).toBeNull();
   });
 });
 

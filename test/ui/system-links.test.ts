@@ -5,14 +5,23 @@ import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/ui/panels/learn/in
 
 /** Case studies that are named already, and get their links once they are built in. */
 const NOT_BUILT_IN_YET = [
-  'adaptive', 'bank', 'big-billion-days', 'edge', 'flipkart', 'irctc', 'ledgers', 'migration', 'services', 'whatsapp',
+  'adaptive',
+  'bank',
+  'big-billion-days',
+  'edge',
+  'flipkart',
+  'irctc',
+  'ledgers',
+  'migration',
+  'services',
+  'whatsapp',
 ];
 
 const builtIn = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
 const named = [
   ...Object.keys(en.card.chose),
-  ...[...Object.values(INTERVIEW_DEMOS), ...Object.values(INTERVIEW_SYSTEMS).flat()].flatMap((one) =>
-    'system' in one ? [one.system] : [],
+  ...[...Object.values(INTERVIEW_DEMOS), ...Object.values(INTERVIEW_SYSTEMS).flat()].flatMap(
+    (one) => ('system' in one ? [one.system] : []),
   ),
 ];
 

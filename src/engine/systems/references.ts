@@ -22,7 +22,7 @@ import type { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
-import type { Track } from './track.ts';
+import type { TrackSettings } from './track.ts';
 
 type Found = Generator<ValidationFailure | null | undefined | false>;
 type Ids = ReturnType<typeof idsIn>;
@@ -66,14 +66,18 @@ function allIds(scenarios: readonly Scenario[]): Ids {
   return new Map([...idsIn(scenarios), ...distinct]);
 }
 
-function* trackProblems(track: Track, { sites, clients }: Scenario): Found {
+function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Found {
   const writers = clients.filter(({ workload }) => workload?.writesTime);
   const rider = writers.find(({ id }) => id === track.client);
   const readers = clients.filter(
     (one) => one !== rider && (!rider || one.service === rider.service),
   );
   if (clients.some(({ id }) => id === track.client) && !rider)
-    yield fieldConflict('track.client', 'together', `scenario.clients.${track.client}.workload.writesTime`);
+    yield fieldConflict(
+      'track.client',
+      'together',
+      `scenario.clients.${track.client}.workload.writesTime`,
+    );
   else yield among('client', track.client, idsOf(writers), 'track.client');
   yield among('client', track.watcher, idsOf(readers), 'track.watcher');
   for (const end of ['fromSite', 'toSite'] as const)

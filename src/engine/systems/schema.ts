@@ -29,7 +29,7 @@ import { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
 import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
-import type { Track } from './track.ts';
+import type { TrackSettings } from './track.ts';
 
 const MOST = {
   variants: 16,
@@ -185,7 +185,7 @@ const grid = fieldsOf<Required<Controls>['grid']>({
   at: optional(time),
 });
 
-const track = fieldsOf<Track>({
+const track = fieldsOf<TrackSettings>({
   client: id,
   watcher: id,
   fromSite: id,

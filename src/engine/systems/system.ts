@@ -8,7 +8,7 @@ import type { Intervention, Scenario, Setting } from '../scenario/types.ts';
 import type { Controls } from './controls.ts';
 import type { SystemStory } from './story.ts';
 import type { Language, SystemText } from './text.ts';
-import type { Track } from './track.ts';
+import type { TrackSettings } from './track.ts';
 
 /** Both ends are inclusive. */
 export type Range = readonly [least: number, most: number];
@@ -102,7 +102,7 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */
   readonly preview?: Setup;
-  readonly track?: Track;
+  readonly track?: TrackSettings;
   /** Absent for a built-in case study, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }

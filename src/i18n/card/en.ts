@@ -43,12 +43,27 @@ export const en = {
       whatsapp: ['WhatsApp', 'AP: a message is accepted now, and delivered later if need be.'],
       delivery: ['A rider on the map', 'AP, with last write wins: the newest position stays.'],
       flipkart: ['A shop', 'The cart: AP. The last item and the payment: CP.'],
-      trains: ['A station board', 'AP, or bounded staleness: an old time is of use if it shows its age.'],
+      trains: [
+        'A station board',
+        'AP, or bounded staleness: an old time is of use if it shows its age.',
+      ],
       merging: ['Likes and shared lists', 'AP, with CRDTs that merge every write.'],
-      bank: ['A bank’s second site', 'Synchronous replication loses no payment; asynchronous is faster, and can.'],
-      'cassandra-india': ['Cassandra', 'A consistency level for each request, and Paxos for a conditional write.'],
-      edge: ['An edge cache', 'Low latency for reads that may be stale; a payment goes to the origin.'],
-      ledgers: ['A blockchain', 'Proof of work stays available and forks; a chain of votes stops instead.'],
+      bank: [
+        'A bank’s second site',
+        'Synchronous replication loses no payment; asynchronous is faster, and can.',
+      ],
+      'cassandra-india': [
+        'Cassandra',
+        'A consistency level for each request, and Paxos for a conditional write.',
+      ],
+      edge: [
+        'An edge cache',
+        'Low latency for reads that may be stale; a payment goes to the origin.',
+      ],
+      ledgers: [
+        'A blockchain',
+        'Proof of work stays available and forks; a chain of votes stops instead.',
+      ],
     },
     mine: 'Which for my data?',
     ask: [

@@ -51,12 +51,27 @@ export const hiLatn: CardMessages = {
       whatsapp: ['WhatsApp', 'AP: message abhi le liya jaata hai, bhale baad mein pahunche.'],
       delivery: ['Map par rider', 'AP, last write wins ke saath: sabse nayi location rehti hai.'],
       flipkart: ['Online dukaan', 'Cart ke liye AP. Aakhri piece aur payment ke liye CP.'],
-      trains: ['Station ka board', 'AP, ya bounded staleness: purana time bhi kaam ka hai, agar dikhe ki kitna purana hai.'],
+      trains: [
+        'Station ka board',
+        'AP, ya bounded staleness: purana time bhi kaam ka hai, agar dikhe ki kitna purana hai.',
+      ],
       merging: ['Likes aur shared lists', 'AP, CRDTs ke saath, jo har write ko merge karte hain.'],
-      bank: ['Bank ki doosri site', 'Synchronous replication mein koi payment nahi khota; asynchronous tez hai, par usmein kho sakta hai.'],
-      'cassandra-india': ['Cassandra', 'Har request ka apna consistency level, aur conditional write ke liye Paxos.'],
-      edge: ['Edge cache', 'Reads jaldi milte hain, par stale ho sakte hain; payment origin tak jaata hai.'],
-      ledgers: ['Blockchain', 'Proof of work available rehta hai aur fork ho jaata hai; voting wali chain ruk jaati hai.'],
+      bank: [
+        'Bank ki doosri site',
+        'Synchronous replication mein koi payment nahi khota; asynchronous tez hai, par usmein kho sakta hai.',
+      ],
+      'cassandra-india': [
+        'Cassandra',
+        'Har request ka apna consistency level, aur conditional write ke liye Paxos.',
+      ],
+      edge: [
+        'Edge cache',
+        'Reads jaldi milte hain, par stale ho sakte hain; payment origin tak jaata hai.',
+      ],
+      ledgers: [
+        'Blockchain',
+        'Proof of work available rehta hai aur fork ho jaata hai; voting wali chain ruk jaati hai.',
+      ],
     },
     mine: 'Mere data ke liye kaun sa?',
     ask: [

@@ -39,12 +39,24 @@ export const hi: CardMessages = {
       whatsapp: ['WhatsApp', 'AP: मैसेज अभी ले लिया जाता है, भले बाद में पहुँचे।'],
       delivery: ['मैप पर राइडर', 'AP, last write wins के साथ: सबसे नई लोकेशन रहती है।'],
       flipkart: ['ऑनलाइन दुकान', 'कार्ट के लिए AP। आख़िरी पीस और पेमेंट के लिए CP।'],
-      trains: ['स्टेशन का बोर्ड', 'AP, या bounded staleness: पुराना समय भी काम का है, अगर दिखे कि कितना पुराना है।'],
+      trains: [
+        'स्टेशन का बोर्ड',
+        'AP, या bounded staleness: पुराना समय भी काम का है, अगर दिखे कि कितना पुराना है।',
+      ],
       merging: ['लाइक और साझा लिस्ट', 'AP, CRDT के साथ, जो हर write को merge करते हैं।'],
-      bank: ['बैंक की दूसरी साइट', 'Synchronous replication में कोई पेमेंट नहीं खोता; asynchronous तेज़ है, पर उसमें खो सकता है।'],
-      'cassandra-india': ['Cassandra', 'हर request का अपना consistency level, और conditional write के लिए Paxos।'],
+      bank: [
+        'बैंक की दूसरी साइट',
+        'Synchronous replication में कोई पेमेंट नहीं खोता; asynchronous तेज़ है, पर उसमें खो सकता है।',
+      ],
+      'cassandra-india': [
+        'Cassandra',
+        'हर request का अपना consistency level, और conditional write के लिए Paxos।',
+      ],
       edge: ['Edge cache', 'Read जल्दी मिलते हैं, पर stale हो सकते हैं; पेमेंट origin तक जाता है।'],
-      ledgers: ['Blockchain', 'Proof of work available रहता है और fork हो जाता है; वोटिंग वाली chain रुक जाती है।'],
+      ledgers: [
+        'Blockchain',
+        'Proof of work available रहता है और fork हो जाता है; वोटिंग वाली chain रुक जाती है।',
+      ],
     },
     mine: 'मेरे डेटा के लिए कौन सा?',
     ask: [

@@ -7,7 +7,8 @@ import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count } from '../../i18n/format.ts';
 import type { ShellContext } from './context.ts';
-import { kilometresAt, storyTime } from './story-clock.ts';
+import { storyTime } from './story-clock.ts';
+import { kilometresAt } from './track-position.ts';
 
 /** Fallback until the messages load: plain numbers without a unit. */
 const bare = (words: Messages): Messages => ({

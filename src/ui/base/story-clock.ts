@@ -1,5 +1,4 @@
 import type { Micros } from '../../engine/index.ts';
-import { trackPosition } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { moment } from '../../i18n/format.ts';
 
@@ -11,7 +10,3 @@ export function storyTime(clock: SystemRecord['clock'], time: Micros): string {
   const minutes = Math.floor((time * 60) / clock.hour);
   return `${twoDigits(Math.floor(minutes / 60) % 24)}:${twoDigits(minutes % 60)}`;
 }
-
-/** Formats a time in ms as the kilometres that the traveller of the case study's track had covered by then. */
-export const kilometresAt = ({ track, scenario }: SystemRecord, ms: number): string =>
-  (trackPosition(track!, scenario, ms) / 1000).toFixed(2);

@@ -46,7 +46,13 @@ export const READINGS = {
   'all-back': metres({ measure: 'largestDrop' }),
   'rain-median': behind(50, inRain),
   'rain-worst': behind(100, inRain),
-  'rain-writes': { measure: 'requests', operation: 'write', ...inRain, to: ms(100_000), unit: 'count' },
+  'rain-writes': {
+    measure: 'requests',
+    operation: 'write',
+    ...inRain,
+    to: ms(100_000),
+    unit: 'count',
+  },
 } satisfies Readings;
 
 const under = (strategy: string, variant = 'partition') =>

@@ -3,14 +3,14 @@ import { ms } from '../../scenario/common.ts';
 import { mumbai } from '../../scenario/library/mumbai.ts';
 import type { ClientSettings, Intervention, Scenario } from '../../scenario/types.ts';
 import type { Setting, Workload } from '../../scenario/types.ts';
-import type { Track } from '../track.ts';
+import type { TrackSettings } from '../track.ts';
 
 /** Only the sites near the ride, so that the map is framed on it. */
 const PLACES = ['bkc', 'andheri', 'vashi'];
 const FIBRES = mumbai.fibres.filter(({ a, b }) => PLACES.includes(a) && PLACES.includes(b));
 
 /** Imran reaches the middle of his 6.4 km after 44 s. */
-export const TRACK: Track = {
+export const TRACK: TrackSettings = {
   client: 'imran',
   watcher: 'asha',
   fromSite: 'bkc',
@@ -49,7 +49,11 @@ function ride(n: number, place: number, rider = `rider-${n}`, customer = `custom
   const key = `ride-${n}`;
   return {
     key,
-    rider: client(rider, PLACES[place]!, key, 5000, { readShare: 0, blind: true, writesTime: true }),
+    rider: client(rider, PLACES[place]!, key, 5000, {
+      readShare: 0,
+      blind: true,
+      writesTime: true,
+    }),
     customer: client(customer, PLACES[(place + 1) % PLACES.length]!, key, 3000, { readShare: 1 }),
   };
 }
@@ -69,9 +73,19 @@ export const sendsEvery = (rider: string, seconds: number): Setting[] =>
 const fibres = ['western-line', 'airoli'];
 
 export const CUT = { kind: 'cut', at: ms(30_000), fibres } satisfies Intervention;
-export const SKEW = { kind: 'skew', at: ms(31_000), host: 'bkc', offset: ms(60_000) } satisfies Intervention;
+export const SKEW = {
+  kind: 'skew',
+  at: ms(31_000),
+  host: 'bkc',
+  offset: ms(60_000),
+} satisfies Intervention;
 /** From the middle of the ride on, Andheri's replica is the nearest. */
-export const HANDOVER = { kind: 'move', at: ms(44_000), client: TRACK.client, host: 'andheri' } satisfies Intervention;
+export const HANDOVER = {
+  kind: 'move',
+  at: ms(44_000),
+  client: TRACK.client,
+  host: 'andheri',
+} satisfies Intervention;
 export const HEAL = { kind: 'heal', at: ms(62_000), fibres } satisfies Intervention;
 export const STORM = {
   kind: 'storm',

@@ -1,6 +1,6 @@
 /** A track on the page: its marks on the map, a close-up of them, and the phones of the traveller and the watcher. */
 import type { CSSProperties, ReactNode } from 'react';
-import type { Track } from '../../../engine/internal.ts';
+import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { personName } from '../../../i18n/names.ts';
@@ -13,7 +13,7 @@ import type { Journey } from './use-journey.ts';
 import './track.css';
 
 interface Props {
-  readonly track: Track;
+  readonly track: TrackSettings;
   readonly says: TrackMessages;
   readonly journey: Journey;
 }

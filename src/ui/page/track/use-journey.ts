@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
-import { trackLength, trackPosition } from '../../../engine/internal.ts';
-import type { Track } from '../../../engine/internal.ts';
+import type { TrackSettings } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { trackLength, trackPosition } from '../../base/track-position.ts';
 
 /** A track at the moment on screen. Positions are metres from its first site. */
 export interface Journey {
@@ -16,7 +16,7 @@ export interface Journey {
   readonly sent: Micros | null;
 }
 
-export function useJourney(track: Track): Journey {
+export function useJourney(track: TrackSettings): Journey {
   const { scenario } = useShell().system!.record;
   const clients = useApp((state) => state.scenario.clients);
   const slice = useApp((state) => state.slice);

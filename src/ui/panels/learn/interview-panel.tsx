@@ -34,10 +34,17 @@ export const INTERVIEW_DEMOS: Readonly<
 };
 
 /** The built-in case studies that show each answer at work. */
-export const INTERVIEW_SYSTEMS: Readonly<Record<QuestionId, readonly { readonly system: string }[]>> = {
+export const INTERVIEW_SYSTEMS: Readonly<
+  Record<QuestionId, readonly { readonly system: string }[]>
+> = {
   example: [{ system: 'trains' }, { system: 'monsoon-2023' }],
   shop: [{ system: 'flipkart' }, { system: 'irctc' }, { system: 'big-billion-days' }],
-  eventual: [{ system: 'merging' }, { system: 'paytm' }, { system: 'delivery' }, { system: 'whatsapp' }],
+  eventual: [
+    { system: 'merging' },
+    { system: 'paytm' },
+    { system: 'delivery' },
+    { system: 'whatsapp' },
+  ],
   both: [{ system: 'monsoon-2023' }, { system: 'adaptive' }],
   acid: [{ system: 'flipkart' }, { system: 'services' }],
   cassandra: [{ system: 'cassandra-india' }, { system: 'adaptive' }],
@@ -114,7 +121,10 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
           </button>
         )}
       </div>
-      <SystemLinks label={text.inSystems} ids={INTERVIEW_SYSTEMS[asked].map(({ system }) => system)} />
+      <SystemLinks
+        label={text.inSystems}
+        ids={INTERVIEW_SYSTEMS[asked].map(({ system }) => system)}
+      />
     </details>
   );
 }

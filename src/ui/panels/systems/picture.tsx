@@ -15,7 +15,7 @@ import type { MapLayout } from '../../../render/layout.ts';
 import { WHOLE } from '../../../render/view.ts';
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
-import { kilometresAt } from '../../base/story-clock.ts';
+import { kilometresAt } from '../../base/track-position.ts';
 import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';

@@ -1,8 +1,9 @@
 export const text = {
-  'name': 'Where is my rider?',
-  'about': 'The dot on a delivery map is a stale read. By how many metres?',
-  'summary': 'Imran is on his way with Asha’s dinner, at 25 km/h. His phone writes his position every 5 s, and hers reads it every 3 s. The dot is where he was, never where he is. A simplified model, not affiliated with any delivery service.',
-  'why': 'An old position is more use than none, if the phone says how old it is.',
+  name: 'Where is my rider?',
+  about: 'The dot on a delivery map is a stale read. By how many metres?',
+  summary:
+    'Imran is on his way with Asha’s dinner, at 25 km/h. His phone writes his position every 5 s, and hers reads it every 3 s. The dot is where he was, never where he is. A simplified model, not affiliated with any delivery service.',
+  why: 'An old position is more use than none, if the phone says how old it is.',
   'try.stale': 'AP: cut Andheri off, and watch the dot',
   'try.stale.see': 'Imran writes to BKC, and Asha reads in Andheri.',
   'try.stale.1': 'A network partition: Imran’s positions no longer reach Andheri.',
@@ -28,12 +29,15 @@ export const text = {
   'end.never-back': 'The dot never went back. A key with one writer needs no server’s clock.',
   'end.no-reads': 'Asha has not looked yet.',
   'said.1': '“A position every 10 to 30 s is good to within 50 m.”',
-  'measured.1': 'At 25 km/h, 10 s are 69 m, and 30 s are 208 m. In this run: a median of {median}, and {worst} at worst.',
+  'measured.1':
+    'At 25 km/h, 10 s are 69 m, and 30 s are 208 m. In this run: a median of {median}, and {worst} at worst.',
   'said.2': '“The latest timestamp is the most accurate position.”',
-  'measured.2': 'Only if one clock gives all timestamps. The largest jump back in this run: {back}.',
+  'measured.2':
+    'Only if one clock gives all timestamps. The largest jump back in this run: {back}.',
   'said.3': '“Strong consistency would show where the rider really is.”',
-  'measured.3': 'It shows his last write, which is up to one interval old, or it refuses. Asha’s refused reads: {refused}.',
-  'choices': 'Which position wins?',
+  'measured.3':
+    'It shows his last write, which is up to one interval old, or it refuses. Asha’s refused reads: {refused}.',
+  choices: 'Which position wins?',
   'choice.clock': 'LWW',
   'choice.clock.gloss': 'server’s clock',
   'choice.logical': 'Hybrid',
@@ -48,10 +52,12 @@ export const text = {
   'slider.interval.every-20': 'Every 20 s',
   'slider.interval.every-60': 'Every 60 s',
   'reading.worst': 'Stalest read',
-  'reading.worst.gloss': 'From the dot to Imran when an answer reached Asha: the position’s age times his speed.',
+  'reading.worst.gloss':
+    'From the dot to Imran when an answer reached Asha: the position’s age times his speed.',
   'reading.median': 'Median read',
   'reading.back': 'Jumped back',
-  'reading.back.gloss': 'A read returned an older position than the read before: a violation of monotonic reads.',
+  'reading.back.gloss':
+    'A read returned an older position than the read before: a violation of monotonic reads.',
   'reading.standstill': 'Longest standstill of the dot',
   'reading.refused': 'Asha refused',
   'reading.leap': 'Largest leap after the repair, in m',

@@ -1,8 +1,9 @@
 export const text = {
-  'name': 'Mera rider kahan hai?',
-  'about': 'Delivery ke map ka dot ek stale read hai. Kitne metre ka?',
-  'summary': 'Imran Asha ka khana lekar 25 km/h se aa raha hai. Uska phone har 5 s mein location likhta hai, aur Asha ka phone har 3 s mein padhta hai. Dot batata hai ki woh kahan tha, yeh nahi ki kahan hai. Yeh ek saral model hai, kisi delivery company se juda nahi.',
-  'why': 'Agar phone bata de ki location kitni purani hai, toh purani location bhi kuch na dikhne se behtar hai.',
+  name: 'Mera rider kahan hai?',
+  about: 'Delivery ke map ka dot ek stale read hai. Kitne metre ka?',
+  summary:
+    'Imran Asha ka khana lekar 25 km/h se aa raha hai. Uska phone har 5 s mein location likhta hai, aur Asha ka phone har 3 s mein padhta hai. Dot batata hai ki woh kahan tha, yeh nahi ki kahan hai. Yeh ek saral model hai, kisi delivery company se juda nahi.',
+  why: 'Agar phone bata de ki location kitni purani hai, toh purani location bhi kuch na dikhne se behtar hai.',
   'try.stale': 'AP: Andheri ko kaatiye, aur dot dekhiye',
   'try.stale.see': 'Imran BKC mein likhta hai, Asha Andheri se padhti hai.',
   'try.stale.1': 'Network partition: Imran ki location ab Andheri tak nahi pahunchti.',
@@ -14,26 +15,33 @@ export const text = {
   'try.clock': 'Last write wins, aur ek galat ghadi',
   'try.clock.see': 'Sabse naya timestamp jeetta hai.',
   'say.skew': 'Andheri kat gaya, aur BKC ki ghadi ek minute aage hai.',
-  'say.handover': 'Aadhe raaste ke baad Imran Andheri mein likhta hai. Dot phir saath chal raha hai.',
+  'say.handover':
+    'Aadhe raaste ke baad Imran Andheri mein likhta hai. Dot phir saath chal raha hai.',
   'try.clock.1': 'Cable jud gayi. BKC ki purani location ka timestamp aage hai, isliye wahi jeeti.',
   'try.sequence': 'Ghadi ki jagah sequence number',
   'try.sequence.see': 'Wahi kharabiyan, par Imran ka phone har write ko number deta hai.',
-  'try.sequence.1': 'Cable jud gayi. BKC ki purani location ka number chhota hai, isliye woh haar gayi.',
+  'try.sequence.1':
+    'Cable jud gayi. BKC ki purani location ka number chhota hai, isliye woh haar gayi.',
   'try.rain': 'Baarish: har 20\u00a0s mein ek location',
   'try.rain.see': 'Ek-chauthai writes, taaki network par bojh kam ho.',
   'try.rain.1': 'Dot agle write tak ruka rehta hai, phir chhalaang lagata hai.',
-  'end.answered': 'Asha ko har baar jawab mila. Mili hui location Imran se {worst} tak peechhe thi.',
+  'end.answered':
+    'Asha ko har baar jawab mila. Mili hui location Imran se {worst} tak peechhe thi.',
   'end.refused': 'Asha ko {refused} baar mana hua: na stale read mila, na khane ka pata chala.',
   'end.back': 'Dot {back} peechhe kood gaya: purani location jeet gayi.',
-  'end.never-back': 'Dot kabhi peechhe nahi gaya. Agar likhne wala ek hi ho, toh server ki ghadi nahi chahiye.',
+  'end.never-back':
+    'Dot kabhi peechhe nahi gaya. Agar likhne wala ek hi ho, toh server ki ghadi nahi chahiye.',
   'end.no-reads': 'Asha ne abhi dekha nahi hai.',
   'said.1': '“Har 10 se 30 s mein location bhejo, toh galti 50 m se kam rehti hai.”',
-  'measured.1': '25 km/h par 10 s matlab 69 m, aur 30 s matlab 208 m. Is run mein median {median}, aur sabse zyada {worst}.',
+  'measured.1':
+    '25 km/h par 10 s matlab 69 m, aur 30 s matlab 208 m. Is run mein median {median}, aur sabse zyada {worst}.',
   'said.2': '“Sabse naya timestamp hi sabse sahi location hai.”',
-  'measured.2': 'Tabhi, jab saare timestamps ek hi ghadi de. Is run mein peechhe ki sabse badi chhalaang: {back}.',
+  'measured.2':
+    'Tabhi, jab saare timestamps ek hi ghadi de. Is run mein peechhe ki sabse badi chhalaang: {back}.',
   'said.3': '“Strong consistency ho, toh rider ki asli jagah dikhegi.”',
-  'measured.3': 'Tab bhi uska aakhri write hi dikhta hai, jo ek interval tak purana hota hai, ya phir mana hota hai. Asha ke mana hue reads: {refused}.',
-  'choices': 'Kaun si location jeete?',
+  'measured.3':
+    'Tab bhi uska aakhri write hi dikhta hai, jo ek interval tak purana hota hai, ya phir mana hota hai. Asha ke mana hue reads: {refused}.',
+  choices: 'Kaun si location jeete?',
   'choice.clock': 'LWW',
   'choice.clock.gloss': 'server ki ghadi',
   'choice.logical': 'Hybrid',
@@ -48,10 +56,12 @@ export const text = {
   'slider.interval.every-20': 'Har 20 s',
   'slider.interval.every-60': 'Har 60 s',
   'reading.worst': 'Sabse stale read',
-  'reading.worst.gloss': 'Asha ko jawab milne par dot se Imran ki doori: location ki umar guna uski speed.',
+  'reading.worst.gloss':
+    'Asha ko jawab milne par dot se Imran ki doori: location ki umar guna uski speed.',
   'reading.median': 'Median read',
   'reading.back': 'Ulti chhalaang',
-  'reading.back.gloss': 'Ek read ne pichhle read se purani location di: yeh monotonic reads ka violation hai.',
+  'reading.back.gloss':
+    'Ek read ne pichhle read se purani location di: yeh monotonic reads ka violation hai.',
   'reading.standstill': 'Dot sabse zyada der ruka',
   'reading.refused': 'Asha ko mana',
   'reading.leap': 'Repair ke baad sabse badi chhalaang, m mein',
