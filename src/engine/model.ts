@@ -119,6 +119,11 @@ export interface Replacement {
   readonly amount: number;
 }
 
+/** A place in a replicated log: the rank of its branch, and an index. */
+export type LogPosition = readonly [branch: number, index: number];
+export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
+  (a[0] - b[0] || a[1] - b[1]) < 0;
+
 /** One attempt of a client operation as it reaches a replica. Retries share `id`. */
 export interface Request {
   readonly id: OperationId;
@@ -126,6 +131,10 @@ export interface Request {
   readonly op: Operation;
   /** For a type-specific operation (`act`): the content that the client last saw for the key, if any. */
   readonly shown?: Content;
+  /** For a read: the highest `Reply.position` of the client's session. */
+  readonly after?: LogPosition;
+  /** For a read: it must not be answered from a replica's local state. */
+  readonly linearizable?: true;
 }
 
 /**
@@ -139,7 +148,7 @@ export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
   | 'no-quorum' // Dynamo: too few replicas were believed alive before sending.
-  | 'too-old' // Dynamo: the replica's data may be older than the service's staleness bound.
+  | 'too-old' // The replica's data may be older than the staleness bound, or than the client's session.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
   | 'overload' //         A bounded queue was full.
   | 'mismatch' // Compare-and-set found a different version.
@@ -164,6 +173,8 @@ export interface Reply {
   readonly is?: Json;
   /** Upper bound on a read's staleness when the reply was sent. Absent if disabled or unknown. */
   readonly age?: Micros;
+  /** The log position that this reply reflects, if the service keeps sessions. */
+  readonly position?: LogPosition;
   /** The replicas whose state this reply is based on. Used to find causes; hidden from checkers. */
   readonly answeredBy: readonly ReplicaId[];
   /** On failure for lack of a quorum: the replicas reached, the total, and the number needed. */
@@ -221,6 +232,29 @@ export type Input<T extends ProtocolTypes> =
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
       /** Positive sequence number. A later request has a higher one. */
+      readonly order: number;
+    }
+  | {
+      /** Makes this replica the leader of `members` without their consent. Acknowledged writes may be lost. */
+      readonly kind: 'takeover';
+      readonly now: Micros;
+      readonly steady?: Micros;
+      /** The new voters, including this replica. */
+      readonly members: readonly ReplicaId[];
+      /** How long it takes until the replica serves requests. */
+      readonly delay: Micros;
+      /** Of two takeovers that do not know of each other, the higher wins. Usually the time; 0 yields to any other. */
+      readonly order: number;
+    }
+  | {
+      /** Asks the leader to hand over to replica `to`. Other replicas ignore it. */
+      readonly kind: 'transfer';
+      readonly now: Micros;
+      readonly steady?: Micros;
+      readonly to: ReplicaId;
+      /** The voters afterwards, including `to`. */
+      readonly members?: readonly ReplicaId[];
+      /** As for `configure`. */
       readonly order: number;
     }
   | {

@@ -14,6 +14,7 @@ export const MESSAGE_NAMES = {
   'forward-reply': 'reply',
   'read-index': 'ReadIndex',
   'not-leader': 'not leader',
+  'timeout-now': 'TimeoutNow',
   heartbeat: 'heartbeat',
   'health-check': 'health check',
   'read-request': 'read',

@@ -17,6 +17,7 @@
  * - 20 message: deed, class, from, to, relayed, client, operation, nth, duration
  * - 22 act: client, key, index among the data type's actions, fields in order...
  * - 23 answer: client, count (0 or 1), tells...
+ * - 24 takeover, 25 transfer: service, host, delay, count, hosts...
  *
  * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
  * UTF-16 units.
@@ -86,6 +87,13 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
       const { service, hosts } = intervention;
       const services = Object.keys(scenario.services);
       return [18, services.indexOf(service), hosts.length, ...hosts.map(hostAt)];
+    }
+    case 'takeover':
+    case 'transfer': {
+      const { kind, service, host, hosts = [] } = intervention;
+      const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
+      const where = [Object.keys(scenario.services).indexOf(service), hostAt(host)];
+      return [kind === 'takeover' ? 24 : 25, ...where, delay, hosts.length, ...hosts.map(hostAt)];
     }
     case 'switch': {
       const { service, mode } = intervention;
@@ -329,9 +337,30 @@ function unpackFault(
       if (more.length > 0) return null;
       return { kind: 'answer', at, client, ...(tells !== undefined && { tells }) };
     }
+    case 24:
+    case 25:
+      return unpackLeader(code, at, reader, scenario);
     default:
       return null;
   }
+}
+
+function unpackLeader(
+  code: 24 | 25,
+  at: number,
+  reader: Reader,
+  scenario: Scenario,
+): Intervention | null {
+  const service = Object.keys(scenario.services)[reader.next()];
+  const [host, delay, hosts] = [
+    reader.idOf(scenario.hosts),
+    reader.next(),
+    reader.idsOf(scenario.hosts),
+  ];
+  if (service === undefined) return null;
+  const fields = { at, service, host, ...(hosts.length > 0 && { hosts }) };
+  if (code === 25) return delay === 0 ? { kind: 'transfer', ...fields } : null;
+  return { kind: 'takeover', ...fields, ...(delay !== 0 && { delay }) };
 }
 
 function unpackMessage(at: number, reader: Reader, scenario: Scenario): Intervention | null {

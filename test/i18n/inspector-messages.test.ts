@@ -57,6 +57,7 @@ const ANY = {
   replicas: [1, 2],
   members: [1, 2],
   joint: true,
+  step: 'began',
   peer: 3,
   keys: ['wallet'],
   replica: 4,
@@ -77,7 +78,7 @@ const ANY = {
   write: { version: 0, data: 400, cause: 'crash' },
 };
 const REASONS: Readonly<Record<string, readonly string[]>> = {
-  'stepped-down': ['higher-term', 'lost-majority', 'removed'],
+  'stepped-down': ['higher-term', 'lost-majority', 'removed', 'transfer', 'takeover'],
   'refused-vote': ['old-term', 'already-voted', 'log-behind', 'hears-leader'],
   'refused-entries': ['old-term', 'gap', 'conflict'],
   refused: ['no-leader', 'timed-out'],

@@ -109,6 +109,10 @@ function perform(cluster: Cluster, command: string): void {
       return cluster.restart(Number(first));
     case 'members':
       return cluster.configure(ids(first ?? ''));
+    case 'takeover':
+      return cluster.takeOver(Number(first));
+    case 'transfer':
+      return cluster.transfer(...ends(first));
     case 'hold-disk':
       return cluster.holdDisk(Number(first));
     case 'sync':

@@ -143,6 +143,9 @@ const LOG_POLICIES: {
   // Entries that a replica adds to the log after a mode switch have negative ids.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
+  transfer: { joins: () => false },
+  'took-over': { joins: () => false },
+  rejoined: { joins: () => false },
   committed: {},
   'refused-entries': { joins: why },
   truncated: { joins: (a, b) => a.from === b.from && to(a, b) },

@@ -335,6 +335,11 @@ export class Kernel implements ClientOut {
         core.traced(TRACED.members, intervention.service);
         intervention.members.forEach((id) => core.trace.integer(id));
         return members.configure(intervention.service, intervention.members);
+      case 'takeover':
+      case 'transfer':
+        core.traced(TRACED[intervention.kind], intervention.service);
+        core.trace.integer(intervention.to);
+        return members.replaceLeader(intervention);
       case 'switch':
         return this.switchMode(intervention);
       case 'message':

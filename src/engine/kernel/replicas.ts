@@ -29,6 +29,7 @@ const SWITCH = hashText('switch');
 const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
+type LeaderIntervention = Extract<ResolvedIntervention, { kind: 'takeover' | 'transfer' }>;
 
 /** True for a client's request, also when another replica forwards it. */
 const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
@@ -274,6 +275,22 @@ export class Replicas implements HostPort {
       const [own, steady] = [this.clocks.shown(replica), this.clocks.steady(replica)];
       const input = { kind: 'configure', now: own, steady, members, order: now } as const;
       const cause = timerCause(replica.slot, CONFIGURE, now);
+      this.step(replica, input, { cause, depth: 0, index: 0 });
+    }
+  }
+
+  /** Sends a takeover to its replica, or a transfer to every replica. One that is down or paused misses it. */
+  replaceLeader({ kind, service, to, members, delay }: LeaderIntervention): void {
+    const { now: order } = this.core;
+    for (const replica of this.all) {
+      if (replica.service !== service || !replica.up || replica.paused) continue;
+      if (kind === 'takeover' && replica.id !== to) continue;
+      const given = { now: this.clocks.shown(replica), steady: this.clocks.steady(replica), order };
+      const input =
+        kind === 'takeover'
+          ? { ...given, kind, members: members ?? [to], delay }
+          : { ...given, kind, to, ...(members && { members }) };
+      const cause = timerCause(replica.slot, hashText(kind), order);
       this.step(replica, input, { cause, depth: 0, index: 0 });
     }
   }

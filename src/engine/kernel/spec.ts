@@ -119,6 +119,15 @@ export type ResolvedIntervention =
       readonly members: readonly ReplicaId[];
     }
   | {
+      readonly kind: 'takeover' | 'transfer';
+      readonly at: Micros;
+      readonly service: number;
+      /** The replica that is to lead, and the voters afterwards if they are given. */
+      readonly to: ReplicaId;
+      readonly members: readonly ReplicaId[] | null;
+      readonly delay: Micros;
+    }
+  | {
       readonly kind: 'switch';
       readonly at: Micros;
       readonly service: number;

@@ -35,6 +35,8 @@ export const TRACED = {
   switch: 24,
   message: 25,
   answer: 26,
+  takeover: 27,
+  transfer: 28,
 } as const;
 
 /** Size limit of the string hash cache: enough for message kinds and keys, not for digests. */

@@ -45,6 +45,8 @@ const ALLOWABLE_KINDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
   'storm',
   'move',
   'members',
+  'takeover',
+  'transfer',
   'switch',
   'message',
   'answer',

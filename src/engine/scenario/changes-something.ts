@@ -47,6 +47,9 @@ export function changesSomething(
           state !== undefined &&
           String(protocol.wanted(state)) !== String(act.members),
       );
+    case 'takeover':
+    case 'transfer':
+      return changesLeader(act, kernel);
     case 'switch':
       return act.mode !== modeOf(act.service);
     case 'message':
@@ -55,6 +58,18 @@ export function changesSomething(
     case 'invoke':
       return clients.acceptsRequest(act.client);
   }
+}
+
+/** A takeover needs its replica running. A transfer needs another running replica that leads. */
+function changesLeader(
+  { kind, service, to }: Of<'takeover' | 'transfer'>,
+  kernel: Kernel,
+): boolean {
+  return kernel.replicas.some((replica) => {
+    const { id, protocol, state, paused } = replica;
+    if (replica.service !== service || !state || paused || !protocol.wanted) return false;
+    return kind === 'takeover' ? id === to : id !== to && protocol.facts(state).role === 'leader';
+  });
 }
 
 function changesPairs(

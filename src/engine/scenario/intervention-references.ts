@@ -56,6 +56,13 @@ function checkIntervention(
       if (!hosts) return unknown('service', act.service, `${path}.service`);
       return checkIds(act.hosts, new Set(hosts), 'service-host', `${path}.hosts`);
     }
+    case 'takeover':
+    case 'transfer': {
+      const all = scenario.services[act.service]?.hosts;
+      if (!all) return unknown('service', act.service, `${path}.service`);
+      if (!all.includes(act.host)) return unknown('service-host', act.host, `${path}.host`);
+      return checkIds(act.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
+    }
     case 'switch':
       return checkSwitch(scenario, act, path);
     case 'message':

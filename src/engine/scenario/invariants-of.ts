@@ -8,7 +8,7 @@ import type { Audit } from './audit.ts';
 import { kindsAmong } from './kinds.ts';
 import { convergenceStatusOf } from './run-report.ts';
 import { missingIn } from './missing.ts';
-import { isPromised } from './promised.ts';
+import { isPromised, wasTakenOver } from './promised.ts';
 import type { Simulation } from './simulation.ts';
 
 export interface InvariantResult {
@@ -64,7 +64,11 @@ export function invariantsOf(
     Object.values(keys).some(({ kind, flow = KINDS[kind].flow }) => flow && undoesCredit(flow)),
   );
   const ofBanks: readonly InvariantResult[] = [
-    { name: 'money-conserved', promised: true, breaches: count('money-conserved') },
+    {
+      name: 'money-conserved',
+      promised: !wasTakenOver(simulation),
+      breaches: count('money-conserved'),
+    },
     { name: 'not-below-zero', promised: !hasSaga, breaches: audit.belowZero },
   ];
   return [...own, ...ofBanks.filter(({ name }) => !own.some((one) => one.name === name))];

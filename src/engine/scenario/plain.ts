@@ -14,6 +14,8 @@ export function plainScenario(run: Run): Scenario | null {
 
 const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'members',
+  'takeover',
+  'transfer',
   'switch',
   'storm',
   'set',

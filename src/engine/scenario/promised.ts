@@ -4,6 +4,8 @@
  */
 import { undoesCredit } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
 import { activeRules } from '../protocol/policy/config.ts';
@@ -30,6 +32,7 @@ interface Played {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly now: Micros;
+  readonly replicas?: readonly ReplicaView[];
 }
 
 /** Every mode that a service has had so far. */
@@ -108,11 +111,26 @@ function isUndermined(name: InvariantName, before: Scenario, played: Played, id:
   return name === 'linearizable' && modes.some((mode) => readsAlone(played.scenario, id, mode));
 }
 
+/** The invariants that hold even if acknowledged writes are rolled back. */
+const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
+  'converged',
+  'same-knowledge-same-answer',
+  'not-below-zero',
+]);
+
+/** True if a Raft log has forked, by an intervention or by a replica's own decision. */
+export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
+  replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
+
 export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Played): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   const ids = Object.keys(scenario.services);
   const strategy = String(strategyOf(run));
+  const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
+  // A strategy answers for the takeovers that its scenario contains, but not for the user's.
+  if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
+    return false;
   const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);
   if (byStrategy && isInForce(played, written, strategy)) {
     const chosen = writtenScenario({ ...run, settings: [{ path: STRATEGY, value: strategy }] });
@@ -123,6 +141,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Play
     return modes.every((mode) => mode === written.services[id]!.mode) ? [] : modes;
   });
   return (
+    !isVoid &&
     [modeOf(scenario), ...changed].every((mode) => promisedIn.includes(mode)) &&
     !ids.some((id) => isUndermined(name, written, played, id))
   );

@@ -99,6 +99,9 @@ function resolve(
       const client = position(scenario.clients, act.client);
       return { kind: 'answer', at, client, tells: act.tells ?? null };
     }
+    case 'takeover':
+    case 'transfer':
+      return resolveLeader(scenario, act);
     case 'members': {
       const services = Object.keys(scenario.services);
       const service = services.indexOf(act.service);
@@ -109,6 +112,26 @@ function resolve(
       return { kind: 'members', at, service, members: replicasOn(all, act.hosts) };
     }
   }
+}
+
+function resolveLeader(
+  { services }: Scenario,
+  act: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
+): ResolvedIntervention {
+  const { kind, at, host, hosts } = act;
+  const all = services[act.service]?.hosts;
+  if (!all) throw new UnknownName(act.service);
+  const unknownHost = [host, ...(hosts ?? [])].find((id) => !all.includes(id));
+  if (unknownHost !== undefined) throw new UnknownName(unknownHost);
+  return {
+    kind,
+    at,
+    service: Object.keys(services).indexOf(act.service),
+    to: all.indexOf(host),
+    // The new leader always votes.
+    members: hosts ? replicasOn(all, [host, ...hosts]) : null,
+    delay: (kind === 'takeover' && act.delay) || 0,
+  };
 }
 
 function resolveSet(

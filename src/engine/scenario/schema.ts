@@ -36,6 +36,12 @@ import { retry, workload } from './workload-schema.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
 const at = micros(1, LIMITS.duration);
+const newLeader = {
+  at,
+  service: id,
+  host: id,
+  hosts: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
+};
 
 const site = v.strictObject({
   id,
@@ -130,6 +136,7 @@ const client = v.strictObject({
   access: latency,
   deadline: timer,
   onlyReads: v.exactOptional(v.boolean()),
+  linearizableReads: v.exactOptional(v.boolean()),
   retries: v.exactOptional(integer(0, 100)),
   retryAfter: v.exactOptional(timer),
   key: v.exactOptional(key),
@@ -225,6 +232,12 @@ export const interventions = v.variant('kind', [
     service: id,
     hosts: listSchema(id, LIMITS.hosts, 1),
   }),
+  v.strictObject({
+    kind: v.literal('takeover'),
+    ...newLeader,
+    delay: v.exactOptional(micros(0, LIMITS.timer)),
+  }),
+  v.strictObject({ kind: v.literal('transfer'), ...newLeader }),
   v.strictObject({ kind: v.literal('switch'), at, service: id, mode }),
   v.strictObject({
     kind: v.literal('message'),

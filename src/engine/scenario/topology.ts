@@ -182,6 +182,7 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
       replica: slots[slot]!.replica,
       deadline: client.deadline,
       retries: client.retries ?? 0,
+      ...(client.linearizableReads && { linearizableReads: true }),
       ...(client.retryAfter !== undefined && { retryAfter: client.retryAfter }),
       ...(client.workload && { workload: client.workload }),
       ...(client.follows && {

@@ -140,6 +140,8 @@ export interface ClientSettings {
   deadline: Micros;
   /** True if the client's on-screen phone offers only reads, as for someone viewing a station's display board. */
   onlyReads?: boolean;
+  /** Its reads go to the leader even if the service reads locally. */
+  linearizableReads?: boolean;
   /** How often to retry a failed operation before the deadline; 0 = never. */
   retries?: number;
   /**
@@ -342,6 +344,20 @@ export type Intervention =
    * request, and the leader carries it out (`raft.membership`). Dynamo ignores it.
    */
   | { kind: 'members'; at: Micros; service: string; hosts: string[] }
+  /**
+   * Forces `host` to lead `hosts` (default: only itself) with the log that it has, after `delay`. Writes that it
+   * lacks are rolled back. Dynamo ignores it.
+   */
+  | {
+      kind: 'takeover';
+      at: Micros;
+      service: string;
+      host: string;
+      hosts?: string[];
+      delay?: Micros;
+    }
+  /** Asks the leader to hand over to `host`, with `hosts` as the voters afterwards. Loses nothing. Dynamo ignores it. */
+  | { kind: 'transfer'; at: Micros; service: string; host: string; hosts?: string[] }
   /**
    * Switches the service's mode. Each replica converts its own state independently, on recovery if it is down or
    * paused. Pending reads fail; other pending operations get an unknown outcome.

@@ -28,6 +28,7 @@ import {
   repairOf,
   drawModeSwitches,
   drawMessageFaults,
+  drawTransfers,
 } from './faults.ts';
 import { withContention } from './dynamo/serial.ts';
 import { withNemesis } from './nemesis.ts';
@@ -278,7 +279,8 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   const rare = new Dice(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
   const switches = drawModeSwitches(rare, mode, times, REPAIRED_AT);
-  const meant = [...changes, ...switches];
+  const transfers = drawTransfers(new Dice(seed, 12), ids.hosts, profile.transfers, REPAIRED_AT);
+  const meant = [...changes, ...switches, ...transfers];
   const scenario: Scenario = {
     version: 1,
     name: `swarm-${seed}`,

@@ -131,6 +131,20 @@ export function drawMembershipChanges(
   return changes;
 }
 
+export function drawTransfers(
+  dice: Dice,
+  hosts: readonly string[],
+  pace: Micros,
+  end: Micros,
+): Intervention[] {
+  const transfers: Intervention[] = [];
+  for (let at = pace; pace > 0 && at < end; at += dice.between(1 * MS, 2 * pace)) {
+    const voters = dice.chance(20) && { hosts: dice.some(hosts) };
+    transfers.push({ kind: 'transfer', at, service: 'main', host: dice.oneOf(hosts), ...voters });
+  }
+  return transfers;
+}
+
 export function drawModeSwitches(
   dice: Dice,
   mode: Mode,

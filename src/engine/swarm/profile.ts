@@ -47,6 +47,8 @@ export interface Profile {
   readonly switches: number | null;
   /** Number of individual messages to drop, hold or duplicate. */
   readonly touches: number;
+  /** Mean microseconds between Raft leadership transfers; 0 = never. */
+  readonly transfers: Micros;
   /** Maximum disk latency in microseconds; null = random. */
   readonly disk: Micros | null;
   /** If set, a crash hits one host, which restarts within this many microseconds; null = random crashes. */
@@ -80,6 +82,7 @@ export const DEFAULT_PROFILE: Profile = {
   switches: null,
   // Off by default, so that existing seeds keep producing the same runs.
   touches: 0,
+  transfers: 0,
   disk: null,
   downtime: null,
   places: null,

@@ -30,6 +30,8 @@ export function applicableProperties(scenario: Scenario): {
       pays === (paying === true) &&
       (kind === 'liveness' || merges === (merging === true)) &&
       (afterSwitch === true || !faults.has('switch')) &&
+      // A takeover gives up Raft's guarantees on purpose.
+      (protocol !== 'raft' || !faults.has('takeover')) &&
       given(knobs),
   );
   return { promises, knobs };

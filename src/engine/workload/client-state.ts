@@ -1,6 +1,17 @@
 /** What a simulated client remembers, and the tokens that name its alarms. */
 import type { Slot } from '../kernel/ports.ts';
-import type { Content, Key, Micros, Operation, OperationId, ReplicaId } from '../model.ts';
+import { isBefore } from '../model.ts';
+import type {
+  Content,
+  Key,
+  LogPosition,
+  Micros,
+  Operation,
+  OperationId,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../model.ts';
 
 export interface OpenOperation {
   readonly id: OperationId;
@@ -41,6 +52,8 @@ export interface ClientState {
   replica: ReplicaId;
   /** The last content seen for each key with structured data. Replaced, never mutated. */
   shown: Readonly<Record<Key, Content>>;
+  /** The highest log position that a reply has carried; null if the service keeps no sessions. */
+  position: LogPosition | null;
 }
 
 type Alarm = 'arrival' | 'deadline' | 'retry';
@@ -49,3 +62,14 @@ export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /** The waiting room's alarm, set for client 0 with an ordinal that no operation has. */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
+
+export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
+  if (!reply?.position) return;
+  if (!state.position || isBefore(state.position, reply.position)) state.position = reply.position;
+}
+
+/** Adds to a read what a replica needs to decide whether it may answer from its own state. */
+export function asRead(request: Request, { position }: ClientState, linearizable = false): Request {
+  if (linearizable) return { ...request, linearizable };
+  return position ? { ...request, after: position } : request;
+}

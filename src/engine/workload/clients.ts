@@ -20,7 +20,7 @@ import type {
 import { ByOperation } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
 import { uniformInteger } from '../kernel/random.ts';
-import { ADMIT, ALARMS, NOTHING_SHOWN, tokenOf } from './client-state.ts';
+import { ADMIT, ALARMS, NOTHING_SHOWN, advanceSession, asRead, tokenOf } from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
 import { withJitter } from './retry.ts';
 import type { RetryPolicy } from './retry.ts';
@@ -43,6 +43,7 @@ export interface ClientConfig {
   readonly retryAfter?: Micros;
   readonly retry?: RetryPolicy;
   readonly workload?: OpenLoop;
+  readonly linearizableReads?: true;
   /** Keys for which a write is sent as an `add`, so that it merges. */
   readonly mergedWrites?: ReadonlySet<Key>;
   /**
@@ -112,6 +113,7 @@ export class SimulatedClients implements ClientPort {
         slot,
         replica,
         shown: NOTHING_SHOWN,
+        position: null,
       }));
   }
 
@@ -238,7 +240,10 @@ export class SimulatedClients implements ClientPort {
   }
 
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
-    const { key } = this.history.operation(written)!.op;
+    const { op, reply, service } = this.history.operation(written)!;
+    const { key } = op;
+    // The follower stands for the same person in another place, so it shares the session.
+    if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
 
@@ -391,13 +396,14 @@ export class SimulatedClients implements ClientPort {
 
   private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
     const state = this.state(client);
-    const { retries, retryAfter } = this.config(client);
+    const { retries, retryAfter, linearizableReads } = this.config(client);
     const attempt = open.attempts++;
     const againAt = retryAfter === undefined || attempt >= retries ? Infinity : now + retryAfter;
     open.againAt = againAt;
     const { id, op, shown } = open;
     const request = shown ? { id, client, op, shown } : { id, client, op };
-    out.request(client, state.slot, request, open.round * ATTEMPTS + attempt);
+    const sent = op.f === 'read' ? asRead(request, state, linearizableReads) : request;
+    out.request(client, state.slot, sent, open.round * ATTEMPTS + attempt);
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
   }
 
@@ -406,6 +412,7 @@ export class SimulatedClients implements ClientPort {
     state.open = null;
     const shown = contentIn(reply);
     if (shown) state.shown = { ...state.shown, [open.op.key]: shown };
+    advanceSession(state, reply);
     if (reply.outcome === 'unknown') state.process += this.configs.length;
     this.history.complete(open.id, now, reply);
   }

@@ -161,6 +161,14 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   driftBound:
     'Leases hold while no clock gains or loses more microseconds than that in a second. Default 10,000.',
   members: 'The initial voters; default: all. The others follow the log.',
+  shipEvery:
+    'By machine: the interval at which it gets the log while it is a learner. Default 0: at once.',
+  maxAge: 'With local reads: a replica answers by itself only if its data is at most this old.',
+  session: 'With local reads: read-your-writes and monotonic reads, also for clients that move.',
+  whenStale:
+    'What a replica does with a read that maxAge or session forbids: forward it to the leader (default), or refuse.',
+  linearizableReads: 'Its reads go to the leader even if the service reads locally.',
+  delay: 'How long after a takeover the new primary starts to serve requests.',
   membership: 'How membership changes: by joint consensus (joint), or one server at a time.',
   elapsed: 'How long before time 0 the election timers were set.',
   start: 'Initial term and log of replicas, by machine.',
@@ -190,7 +198,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   writeFanout: 'Whom a write is sent to: all replicas (the default), or as for reads.',
   commitLog: 'batch: acknowledged means synced. periodic: a crash may lose what was acknowledged.',
   commitLogInterval: 'How long a periodic commit log lets records wait. Default 10 s.',
-  age: 'Answers state a bound on their staleness. Then every machine keeps every key.',
+  age: 'Answers state a bound on their staleness. Under Dynamo every machine then keeps every key; Raft needs local reads.',
   darkAfter: 'Bounded staleness: a replica refuses requests when its data may be older than this.',
   bug: 'An injected bug, by the name that `swarm --list-bugs` gives it.',
   clients: 'Clients: phones, which the user operates, and clients with a workload.',

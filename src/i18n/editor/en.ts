@@ -279,6 +279,8 @@ export const en = {
     storm: 'Storm over cables',
     move: 'A phone goes to another machine',
     members: 'Change the membership',
+    transfer: 'Transfer leadership',
+    takeover: 'Force a takeover',
     switch: 'Switch the mode',
     answer: 'A person answers for the machine',
     invoke: 'A phone reads or writes',

@@ -278,6 +278,8 @@ export const hiLatn: EditorMessages = {
     storm: 'Cables par toofan',
     move: 'Phone doosri machine par',
     members: 'Membership badalna',
+    transfer: 'Leadership transfer karna',
+    takeover: 'Zabardasti takeover karna',
     switch: 'Mode badalna',
     answer: 'Machine ki jagah khud jawab dena',
     invoke: 'Phone se read ya write',

@@ -273,6 +273,8 @@ export const hi: EditorMessages = {
     storm: 'केबलों पर तूफ़ान',
     move: 'फ़ोन दूसरी मशीन पर',
     members: 'Membership बदलना',
+    transfer: 'Leadership transfer करना',
+    takeover: 'ज़बरदस्ती takeover करना',
     switch: 'Mode बदलना',
     answer: 'मशीन की जगह ख़ुद जवाब देना',
     invoke: 'फ़ोन से read या write',

@@ -39,6 +39,11 @@ export const en = {
     machine: 'The machine',
     crash: 'Crash',
     restart: 'Restart',
+    leadership: 'Leadership',
+    transfer: 'Transfer here',
+    takeover: 'Force takeover',
+    leadershipMeans:
+      'A transfer is planned: the leader sends its whole log first, and nothing is lost. A takeover asks nobody: writes that this replica lacks are rolled back.',
     crashMeans: 'A crash loses all that is not on disk; a restart recovers from the disk.',
     pause: 'Pause',
     resume: 'Resume',
@@ -294,6 +299,9 @@ export const en = {
       `A storm over ${cablesOf(p.cables)} for ${amount(p.lasts)}.`,
     move: (p: { who: string; place: string }) =>
       `${p.who} is at ${p.place} now and uses the replica there.`,
+    transfer: (p: { place: string }) => `The leader is asked to transfer leadership to ${p.place}.`,
+    takeover: (p: { place: string }) =>
+      `Takeover: ${p.place} becomes primary with the log that it has.`,
     members: (p: { places: string }) => `Membership change: the voters are to be ${p.places}.`,
     switch: (p: { rule: string }) => `The mode from now on: ${p.rule}.`,
     answer: (p: { who: string }) => `You answer ${p.who} next, in the machine’s place.`,
@@ -328,6 +336,10 @@ export const en = {
     storm: 'A storm that lasts longer is over these cables already.',
     move: (p: { who: string; place: string }) => `${p.who} is at ${p.place} already.`,
     message: (p: { what: string }) => `No longer in flight: ${p.what}.`,
+    transfer: (p: { place: string }) =>
+      `There is no other leader that could hand over to ${p.place}.`,
+    takeover: (p: { place: string }) =>
+      `${p.place} cannot take over: it is not running, or this mode has no leader.`,
     members: 'These are the voters already.',
     switch: 'That is the mode already.',
     answer: (p: { who: string }) => `That answer waits for ${p.who} already.`,
@@ -353,6 +365,8 @@ export const en = {
     double: (p: { what: string }) => `the duplicate of ${p.what}`,
     holdOne: (p: { what: string }) => `the hold on ${p.what}`,
     releaseOne: (p: { what: string }) => `the release of ${p.what}`,
+    transfer: (p: { place: string }) => `the transfer to ${p.place}`,
+    takeover: (p: { place: string }) => `the takeover by ${p.place}`,
     members: 'the membership change',
     switch: 'the mode switch',
     answer: (p: { who: string }) => `your answer to ${p.who}`,

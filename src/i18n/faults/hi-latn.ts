@@ -40,6 +40,11 @@ export const hiLatn: FaultMessages = {
     machine: 'Machine',
     crash: 'Crash',
     restart: 'Restart',
+    leadership: 'Leadership',
+    transfer: 'Yahan transfer karein',
+    takeover: 'Takeover karein',
+    leadershipMeans:
+      'Transfer plan karke hota hai: leader pehle apna poora Raft log bhejta hai, aur kuch nahi khota. Takeover kisi se nahi poochta: jo writes is replica ke paas nahi hain, unka rollback ho jaata hai.',
     crashMeans:
       'Crash mein woh sab mit jaata hai jo disk par nahi tha. Restart par replica disk se recover karta hai.',
     pause: 'Pause',
@@ -285,6 +290,9 @@ export const hiLatn: FaultMessages = {
     holdOne: (p) => `Message roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
     holdFor: (p) => `Message ${amount(p.lasts)} roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
     releaseOne: (p) => `Message jaane diya: ${p.what}.`,
+    transfer: (p) => `Leader se kaha gaya ki leadership ${p.place} ko transfer kare.`,
+    takeover: (p) =>
+      `Takeover: ${p.place} ke paas jitna Raft log hai, usi ke saath woh primary banta hai.`,
     members: (p) => `Membership change: ab voters honge ${p.places}.`,
     switch: (p) => `Ab se mode: ${p.rule}.`,
     answer: (p) => `${p.who} ko agla jawab machine nahi, aap denge.`,
@@ -309,6 +317,9 @@ export const hiLatn: FaultMessages = {
     storm: 'In cables par pehle se isse lamba toofan hai.',
     move: (p) => `${p.who} ka phone pehle se ${p.place} par hai.`,
     message: (p) => `Ab raaste mein nahi: ${p.what}.`,
+    transfer: (p) => `Koi doosra leader nahi hai jo ${p.place} ko leadership de sake.`,
+    takeover: (p) =>
+      `${p.place} takeover nahi kar sakta: ya to woh chal nahi raha, ya is mode mein leader nahi hota.`,
     members: 'Pehle se yahi voters hain.',
     switch: 'Pehle se yahi mode hai.',
     answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
@@ -333,6 +344,8 @@ export const hiLatn: FaultMessages = {
     double: (p) => `${p.what}: do baar bhejna`,
     holdOne: (p) => `${p.what}: rokna`,
     releaseOne: (p) => `${p.what}: jaane dena`,
+    transfer: (p) => `${p.place} ko leadership transfer`,
+    takeover: (p) => `${p.place} ka takeover`,
     members: 'membership change',
     switch: 'mode ka badlaav',
     answer: (p) => `${p.who} ko aapka jawab`,

@@ -107,6 +107,7 @@ const written = (it: ValueNounsEn) => ({
       request: (p: At) => `Timeout: a request at ${p.place} had waited long enough for a leader.`,
       batch: (p: At) => `A timer fired: by ${p.place}’s clock the next batch is due.`,
       policy: (p: At) => `A timer fired: ${p.place} evaluated its policy.`,
+      ship: (p: At) => `A timer fired: ${p.place} was due to ship its log to a learner.`,
       'health-check': (p: At) => `A timer fired: ${p.place} was due to send health checks.`,
       tend: (p: At) =>
         `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
@@ -164,6 +165,8 @@ const written = (it: ValueNounsEn) => ({
         : `${p.from} tells ${p.to}: no to ${p.what}.`,
     readIndex: (p: About & { index: number }) =>
       `ReadIndex: ${p.from} is still leader. ${p.to} may answer ${p.what} itself, once it has log entry ${p.index}.`,
+    timeoutNow: (p: Ends) =>
+      `TimeoutNow: leader ${p.from} tells ${p.to} to start an election at once.`,
     notLeader: (p: About) =>
       `${p.from} tells ${p.to} that it is not the leader. It did nothing with ${p.what}.`,
     append: (p: Ends & { whats: string; first: number; last: number; term: number }) =>

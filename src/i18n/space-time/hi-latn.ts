@@ -88,6 +88,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       request: (p) => `Timeout: ${p.place} par ek request leader ka kaafi intezaar kar chuki thi.`,
       batch: (p) => `Ek timer poora hua: ${p.place} ki ghadi mein agle batch ka time ho gaya.`,
       policy: (p) => `Ek timer poora hua: ${p.place} ne apni policy jaanchi.`,
+      ship: (p) => `Ek timer poora hua: ${p.place} ko learner ko log entries bhejni thi.`,
       'health-check': (p) => `Ek timer poora hua: ${p.place} ko health check bhejna tha.`,
       tend: (p) =>
         `Ek timer poora hua: ${p.place} apne hisse mein se un replicas ko deta hai jinke paas kam hai.`,
@@ -136,6 +137,8 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       `${p.from} ka ${p.to} ko jawab “${p.ok ? 'haan' : 'nahi'}” hai: ${p.what}.`,
     readIndex: (p) =>
       `ReadIndex: ${p.from} ab bhi leader hai. Log entry ${p.index} milte hi ${p.to} khud jawab de sakta hai: ${p.what}.`,
+    timeoutNow: (p) =>
+      `TimeoutNow: leader ${p.from} ${p.to} se kehta hai ki turant election shuru kare.`,
     notLeader: (p) =>
       `${p.from} ${p.to} ko batata hai ki woh leader nahi. Usne kuch nahi kiya: ${p.what}.`,
     append: (p) =>

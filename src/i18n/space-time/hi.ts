@@ -86,6 +86,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       request: (p) => `Timeout: ${p.place} पर एक रिक्वेस्ट leader का काफ़ी इंतज़ार कर चुकी थी।`,
       batch: (p) => `एक टाइमर पूरा हुआ: ${p.place} की घड़ी में अगले बैच का समय हो गया।`,
       policy: (p) => `एक टाइमर पूरा हुआ: ${p.place} ने अपनी policy जाँची।`,
+      ship: (p) => `एक टाइमर पूरा हुआ: ${p.place} को learner को log भेजना था।`,
       'health-check': (p) => `एक टाइमर पूरा हुआ: ${p.place} को health check भेजना था।`,
       tend: (p) => `एक टाइमर पूरा हुआ: ${p.place} अपने हिस्से में से उन replica को देता है जिनके पास कम है।`,
       hints: (p) => `एक टाइमर पूरा हुआ: ${p.place} रखे हुए hint के hinted handoff की कोशिश करता है।`,
@@ -128,6 +129,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
     forwardReply: (p) => `${p.from} का ${p.to} को जवाब “${p.ok ? 'हाँ' : 'नहीं'}” है: ${p.what}।`,
     readIndex: (p) =>
       `ReadIndex: ${p.from} अब भी leader है। Log entry ${p.index} मिलते ही ${p.to} ख़ुद जवाब दे सकता है: ${p.what}।`,
+    timeoutNow: (p) => `TimeoutNow: leader ${p.from} ${p.to} से कहता है कि तुरंत election शुरू करे।`,
     notLeader: (p) => `${p.from} ${p.to} को बताता है कि वह leader नहीं। उसने कुछ नहीं किया: ${p.what}।`,
     append: (p) =>
       `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} को log entry ${p.first === p.last ? p.last : `${p.first} से ${p.last}`} भेजता है: ${p.whats}।`,

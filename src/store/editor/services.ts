@@ -29,6 +29,7 @@ export function repairServiceReferences(draft: Scenario, id: string): Scenario {
   });
   const timeline = draft.timeline.flatMap((act): Intervention[] => {
     if (act.kind === 'members' && act.service === id) return fittedMembers(act, service);
+    if ('host' in act && 'service' in act && act.service === id) return fittedLeader(act, service);
     return 'client' in act && users.has(act.client) ? fittedAct(act, service) : [act];
   });
   const { shown, ...rest } = draft;
@@ -122,6 +123,14 @@ function fittedMembers(
 ): Intervention[] {
   const hosts = act.hosts.filter((host) => service.hosts.includes(host));
   return hosts.length === 0 ? [] : [{ ...act, hosts }];
+}
+
+function fittedLeader(
+  { hosts: voters = [], ...act }: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
+  service: ServiceSettings,
+): Intervention[] {
+  const hosts = voters.filter((host) => service.hosts.includes(host));
+  return service.hosts.includes(act.host) ? [{ ...act, ...(hosts.length > 0 && { hosts }) }] : [];
 }
 
 function fittedCrowd(

@@ -44,6 +44,8 @@ export function interventionStatusText(
     case 'restart':
     case 'pause':
     case 'resume':
+    case 'takeover':
+    case 'transfer':
       return messages[intervention.kind]({ place: nameOf(intervention.host) });
     case 'skew':
       return messages.skew({ place: nameOf(intervention.host), offset: intervention.offset });

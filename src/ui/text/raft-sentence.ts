@@ -43,6 +43,16 @@ export function raftSentence(
       const { index, joint, members } = happening;
       return text['changed-members']({ place, others: parts.replicas(members), index, joint });
     }
+    case 'transfer':
+      return text.transfer[happening.step]({ place, other: parts.replica(happening.to) });
+    case 'took-over':
+      return text['took-over']({
+        place,
+        others: parts.replicas(happening.members),
+        index: happening.index,
+      });
+    case 'rejoined':
+      return text.rejoined({ place, other: parts.replica(happening.from), index: happening.index });
     case 'committed':
       return text.committed({ place, index: happening.index });
     case 'refused-entries':

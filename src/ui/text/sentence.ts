@@ -31,6 +31,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'refused-vote':
     case 'appended':
     case 'changed-members':
+    case 'transfer':
+    case 'took-over':
+    case 'rejoined':
     case 'committed':
     case 'refused-entries':
     case 'truncated':

@@ -84,7 +84,11 @@ function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
 ): Pick<RunSummary, 'looks'> {
-  if (!isBoard && settings.dynamo?.age !== true) return {};
+  const isAged =
+    settings.dynamo?.age === true ||
+    settings.raft?.age === true ||
+    settings.raft?.maxAge !== undefined;
+  if (!isBoard && !isAged) return {};
   const looks = simulation
     .looks(service, key)
     .map((look) => (look?.age === undefined ? look : { age: look.age - (look.age % SECOND) }));

@@ -23,6 +23,7 @@ const KINDS = [
   'forward-reply',
   'read-index',
   'not-leader',
+  'timeout-now',
   'heartbeat',
   'read-request',
   'read-reply',

@@ -20,6 +20,7 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   call: true,
   batch: true,
   request: true,
+  ship: true,
   hints: true,
   'anti-entropy': true,
   tend: true,

@@ -150,6 +150,17 @@ export class Cluster {
     }
   }
 
+  takeOver(id: ReplicaId): void {
+    this.say(`n${id} told to take over`);
+    const order = ++this.configureCount;
+    this.step(id, { kind: 'takeover', now: this.clock(id), members: [id], delay: 0, order });
+  }
+
+  transfer(id: ReplicaId, to: ReplicaId): void {
+    this.say(`n${id} told to hand over to n${to}`);
+    this.step(id, { kind: 'transfer', now: this.clock(id), to, order: ++this.configureCount });
+  }
+
   inject(from: ReplicaId, to: ReplicaId, message: RaftMessage): void {
     this.say(`n${from}->n${to} ${describeMessage(message)}`);
     this.step(to, { kind: 'deliver', now: this.clock(to), from, message });

@@ -129,7 +129,9 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
         if (!forwardsToOwner(step, input.request)) onInvoke(step, input.request);
         return;
       case 'configure':
-        // Membership change is not modelled: the ring is fixed.
+      case 'takeover':
+      case 'transfer':
+        // The ring is fixed, and has no leader.
         return;
       case 'synced':
       case 'returned':

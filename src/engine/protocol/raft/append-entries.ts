@@ -20,6 +20,7 @@ import {
   firstOperation,
   replicate,
   sendAppend,
+  sendable,
 } from './replicate.ts';
 import { learnLeader } from './requests.ts';
 import { adoptTerm, resetElectionTimer } from './roles.ts';
@@ -150,7 +151,8 @@ export function onAppendEntriesReply(
     progress.next = Math.max(progress.next, progress.match + 1);
     progress.probing = false;
     const announced = commitUpTo(state, lead, context, progress.match, message.serves);
-    if (!announced && progress.next <= lastIndex(state.log)) sendAppend(state, lead, context, from);
+    if (!announced && progress.next <= sendable(state, progress))
+      sendAppend(state, lead, context, from);
   }
   if (progress.acked > lead.confirmed) confirmRounds(state, lead, context);
   advanceReads(state, lead, context);

@@ -50,7 +50,7 @@ function becomePreCandidate(state: RaftState, context: RaftContext): void {
   }
 }
 
-function becomeCandidate(state: RaftState, context: RaftContext): void {
+export function becomeCandidate(state: RaftState, context: RaftContext, isTransfer = false): void {
   const { out } = context;
   state.term++;
   state.votedFor = state.self;
@@ -67,11 +67,16 @@ function becomeCandidate(state: RaftState, context: RaftContext): void {
   const lastLogTerm = termAt(state.log, lastLogIndex);
   for (const to of state.members) {
     if (to === state.self) continue;
-    out.send(to, { kind: 'request-vote', term: state.term, lastLogIndex, lastLogTerm });
+    const request = { kind: 'request-vote', term: state.term, lastLogIndex, lastLogTerm } as const;
+    out.send(to, isTransfer ? { ...request, transfer: true } : request);
   }
 }
 
-function becomeLeader(state: RaftState, context: RaftContext, votes: ReadonlySet<ReplicaId>): void {
+export function becomeLeader(
+  state: RaftState,
+  context: RaftContext,
+  votes: ReadonlySet<ReplicaId>,
+): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
   // Heartbeat rounds are identified by the leader's clock, which has an arbitrary origin, so start every round
@@ -85,6 +90,7 @@ function becomeLeader(state: RaftState, context: RaftContext, votes: ReadonlySet
     newest: [],
     syncingSince: null,
     writes: new Map(),
+    transfer: null,
   };
   state.role = lead;
   const { have, of } = gathered(state, (id) => votes.has(id));
@@ -123,7 +129,7 @@ export function onRequestVote(
   const { config, out } = context;
   // Leases depend on this: a replica that recently acknowledged a leader refuses to vote.
   const isSticky = config.stickyLeader && config.checkQuorum && message.term > state.term;
-  const bound = (config.lease > 0 || isSticky) && hearsLeader(state, context);
+  const bound = !message.transfer && (config.lease > 0 || isSticky) && hearsLeader(state, context);
   if (message.term > state.term && !bound) adoptTerm(state, context, message.term);
   const why = bound ? 'hears-leader' : whyNoVote(state, from, message);
   if (why) {

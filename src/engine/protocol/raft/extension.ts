@@ -1,19 +1,58 @@
+import type { Input } from '../../model.ts';
 import { answerOwnReads, onReadIndex } from './follower-reads.ts';
 import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
+import { readsLocally } from './requests.ts';
+import { ship } from './shipping.ts';
 import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
-import type { Extension } from './state.ts';
+import type { Extension, RaftContext, RaftState, RaftTypes } from './state.ts';
+import { crossesEpochs, open, raftBranches, takeOver, withEpoch } from './takeover.ts';
+import {
+  advanceTransfer,
+  beginTransfer,
+  holdForSuccessor,
+  isDraining,
+  keepForwarded,
+  onTimeoutNow,
+} from './transfer.ts';
+
+function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean {
+  if (input.kind === 'deliver') {
+    const { from, message } = input;
+    if (crossesEpochs(state, context, from, message)) return true;
+    if (message.kind === 'request-vote' && message.transfer) keepForwarded(state);
+    if (message.kind !== 'forward' || !isDraining(state)) return false;
+    context.out.send(from, { kind: 'not-leader', id: message.request.id });
+  } else if (input.kind === 'timeout') {
+    // `ship` runs at the end of every step.
+    if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
+    open(state, context);
+  } else if (input.kind === 'invoke') {
+    if (!isDraining(state) || readsLocally(context, input.request)) return false;
+    holdForSuccessor(state, context, input.request);
+  } else if (input.kind === 'takeover') takeOver(state, context, input);
+  else if (input.kind === 'transfer') beginTransfer(state, context, input);
+  else return false;
+  return true;
+}
 
 export const raftExtension: Extension = {
+  out: withEpoch,
   begin: compact,
+  handles,
   end: (state, context) => {
     answerOwnReads(state, context);
     confirmAsSoleVoter(state, context);
-    changeMembers(state, context);
+    advanceTransfer(state, context);
+    // A leader that has been removed stays in office until it has handed over.
+    if (!isDraining(state)) changeMembers(state, context);
+    ship(state, context);
   },
   stored: onStored,
   deliver: (state, context, from, message) => {
     if (message.kind === 'install-snapshot') onInstallSnapshot(state, context, from, message);
     else if (message.kind === 'read-index') onReadIndex(state, message.id, message.index);
+    else if (message.kind === 'timeout-now') onTimeoutNow(state, context, message.term);
   },
   sendSnapshot,
+  branches: raftBranches,
 };

@@ -64,7 +64,7 @@ export function truncateFrom(log: Log, index: number): void {
 
 /** Returns up to `limit` entries starting at `from`, which must not be compacted. */
 export function entriesFrom(log: Log, from: number, limit = Infinity): readonly RaftEntry[] {
-  if (from >= log.length) return NO_ENTRIES;
+  if (from >= log.length || limit <= 0) return NO_ENTRIES;
   return log.entries.slice(from - log.first, Math.min(log.length, from + limit) - log.first);
 }
 

@@ -39,8 +39,11 @@ export function onStored(state: RaftState, from: number): void {
   }
 }
 
-const same = (a: Members, b: Members): boolean =>
+export const isSameSet = (a: Members, b: Members): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
+
+export const isNear = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
+  lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
 
 /** The next single-server change towards `wanted`: additions first, then removals, the leader last. */
 function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members {
@@ -94,14 +97,12 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
   }
   // Skip a membership request that is older than the current configuration or already fulfilled. Do not clear it:
   // this leader may have been deposed without knowing, so it may only seem fulfilled.
-  if (!wanted || wanted.order < order || same(members, wanted.members)) return;
+  if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // Fix for the known bug in dissertation 4.1, where two leaders make changes unaware of each other: a leader must
   // first commit an entry in its own term.
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
-  const isNear = (id: ReplicaId): boolean =>
-    members.includes(id) || lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
-  if (!wanted.members.every(isNear)) return;
+  if (!wanted.members.every((id) => members.includes(id) || isNear(state, lead, id))) return;
   if (bug === 'direct-switch') append(state, lead, context, wanted);
   else if (membership === 'joint') {
     append(state, lead, context, { members, next: wanted.members, order: wanted.order });

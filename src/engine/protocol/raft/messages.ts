@@ -39,16 +39,32 @@ export interface Snapshot {
   /** The result of the state machine's `snapshot`. */
   readonly machine: unknown;
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
+  readonly epoch: number;
+  /** For the measures only: each entry's client operation or 0, in chunks that later snapshots share. */
+  readonly operations: readonly (readonly OperationId[])[];
 }
 
+/** Every write acknowledged before `time`, on the receiver's monotonic clock, is at or below `index`. */
+export interface FreshnessMark {
+  readonly time: Micros;
+  readonly index: number;
+}
+
+/** A message with its sender's epoch, which is absent until a takeover. */
+export type RaftMessage = RaftPayload & { readonly epoch?: number };
+
 /** A Raft message. `serves` is the client operation that caused it (0 if none); Raft's logic ignores it. */
-export type RaftMessage =
+type RaftPayload =
   | {
       readonly kind: 'request-vote';
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
+      /** Set if the leader asked for this election, so that a voter must not wait for it to fall silent. */
+      readonly transfer?: true;
     }
+  /** Tells the target of a leadership transfer to start an election. */
+  | { readonly kind: 'timeout-now'; readonly term: number }
   | { readonly kind: 'request-vote-reply'; readonly term: number; readonly granted: boolean }
   | {
       readonly kind: 'pre-vote';
@@ -80,6 +96,7 @@ export type RaftMessage =
       readonly leaderCommit: number;
       /** The leader's heartbeat round, identified by its clock time at the start of the round. */
       readonly round: number;
+      readonly mark?: FreshnessMark;
       readonly serves: OperationId;
     }
   | {
@@ -99,6 +116,8 @@ export type RaftMessage =
        * heartbeat (`beat`).
        */
       readonly copied: boolean;
+      /** The sender's monotonic time, if reads state their age (local-reads.ts). */
+      readonly time?: Micros;
       readonly serves: OperationId;
     }
   | {
@@ -108,6 +127,8 @@ export type RaftMessage =
       readonly round: number;
       readonly snapshot: Snapshot;
       readonly ids: readonly VersionId[];
+      /** Set if it is sent to bring the receiver into the sender's epoch. */
+      readonly invitation?: true;
       readonly serves: OperationId;
     }
   | { readonly kind: 'forward'; readonly request: Request }
@@ -136,9 +157,9 @@ export type RaftRecord =
 /**
  * `election`: a follower heard from no leader, or a leader from no majority. `gather`: ends the wait of requests
  * that found no leader. `call`: an outbound call is due for a retry. `request`: a queued request reached
- * `requestTimeout`.
+ * `requestTimeout`. `ship`: a learner's next entries are due.
  */
-export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request';
+export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request' | 'ship';
 
 export type RaftNote =
   | { readonly kind: 'became-pre-candidate'; readonly term: number }
@@ -153,7 +174,7 @@ export type RaftNote =
   | {
       readonly kind: 'stepped-down';
       readonly term: number;
-      readonly why: 'higher-term' | 'lost-majority' | 'removed';
+      readonly why: 'higher-term' | 'lost-majority' | 'removed' | 'transfer' | 'takeover';
     }
   | { readonly kind: 'lost-leader'; readonly leader: ReplicaId; readonly term: number }
   | { readonly kind: 'granted-vote'; readonly term: number; readonly to: ReplicaId }
@@ -171,6 +192,11 @@ export type RaftNote =
       readonly members: readonly ReplicaId[];
       readonly joint: boolean;
     }
+  | { readonly kind: 'transfer'; readonly step: 'began' | 'aborted'; readonly to: ReplicaId }
+  /** A takeover committed this replica's log up to `index`, and made `members` the voters. */
+  | { readonly kind: 'took-over'; readonly index: number; readonly members: readonly ReplicaId[] }
+  /** This replica replaced its state with a snapshot of a later epoch. */
+  | { readonly kind: 'rejoined'; readonly from: ReplicaId; readonly index: number }
   | { readonly kind: 'committed'; readonly index: number }
   | {
       readonly kind: 'refused-entries';
@@ -235,6 +261,9 @@ export const RAFT_NOTES = [
   'refused-vote',
   'appended',
   'changed-members',
+  'transfer',
+  'took-over',
+  'rejoined',
   'committed',
   'refused-entries',
   'truncated',

@@ -13,9 +13,12 @@ export function resolveRaftConfig({
   hosts,
   settings,
 }: Pick<ProtocolSetup, 'hosts' | 'settings'>): RaftConfig {
-  const { members, ...own } = settings as RaftScenarioSettings;
+  const { members, shipEvery, ...own } = settings as RaftScenarioSettings;
   const voters = members && { voters: replicasOn(hosts, members) };
-  return raftConfig([...hosts.keys()], { ...own, ...voters });
+  const config = raftConfig([...hosts.keys()], { ...own, ...voters });
+  if (!shipEvery) return config;
+  const intervals = new Map(Object.entries(shipEvery));
+  return { ...config, shipEvery: hosts.map((host) => intervals.get(host) ?? 0) };
 }
 
 const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {

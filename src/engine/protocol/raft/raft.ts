@@ -58,6 +58,7 @@ function onDeliver(
       return onNotLeader(state, context, from, message.id);
     case 'install-snapshot':
     case 'read-index':
+    case 'timeout-now':
       return context.extension?.deliver(state, context, from, message);
   }
 }
@@ -87,6 +88,9 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
       return;
     case 'synced':
       return onSynced(state, context, input.record);
+    case 'takeover':
+    case 'transfer':
+      throw new Error('leaders are replaced with the whole engine only');
     case 'returned':
       // Ignore replies from other services here; the wrapper in calling.ts handles them.
       return;
@@ -140,6 +144,10 @@ function boot(
     configuration,
     settled: configuration,
     wanted: null,
+    epoch: snapshot?.epoch ?? 0,
+    opening: false,
+    invitedAt: {},
+    compacted: snapshot?.operations ?? [],
     fresh: journal.length === 0,
     term,
     votedFor,
@@ -184,9 +192,15 @@ export function createRaft<S extends object>(
     boot: (self, config, journal) => boot(self, config, journal, machine, extension),
     step: (state, input, config, out) => {
       const now = input.steady ?? input.now;
-      const context = { config, extension, machine, now, out };
+      const context = {
+        config,
+        extension,
+        machine,
+        now,
+        out: extension?.out(state, input, out) ?? out,
+      };
       extension?.begin(state, context);
-      onInput(state, input, context);
+      if (!extension?.handles(state, input, context)) onInput(state, input, context);
       extension?.end(state, context);
     },
     clone: (state) => cloneState(state, machine),
@@ -208,6 +222,7 @@ export function createRaft<S extends object>(
     versions: (state) => machine.versions(state.machine),
     ...(machine.versionOf && { versionOf: (state, key) => machine.versionOf!(state.machine, key) }),
     hintsFor: () => [],
+    ...(extension && { branches: extension.branches }),
     wanted: ({ wanted, configuration }) => wanted?.members ?? configuration.groups.at(-1) ?? [],
   };
 }

@@ -11,6 +11,7 @@ import { raftExtension } from './extension.ts';
 import { exportVersions } from './handover.ts';
 import { createJoiningRaft, isJoining } from './joining.ts';
 import type { JoiningConfig } from './joining.ts';
+import { ageOf, createLocalReadsRaft, statesAge } from './local-reads.ts';
 import { createMerging } from './merging.ts';
 import { RAFT_MODES } from './modes.ts';
 import { RAFT_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
@@ -62,11 +63,28 @@ const withQueue = (protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protoco
     ? createQueueingRaft(protocol, setup.deadlineOf)
     : protocol;
 
+function withLocalReads(protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protocol<RaftTypes> {
+  const settings = setup.settings as RaftScenarioSettings;
+  const isNeeded = settings.reads === 'local' && (statesAge(settings) || settings.session);
+  return isNeeded ? createLocalReadsRaft(protocol, settings) : protocol;
+}
+
+function statedAge(setup: ProtocolSetup, state: object, steady: Micros): Micros | null | undefined {
+  const settings = setup.settings as RaftScenarioSettings;
+  if (settings.reads !== 'local' || !statesAge(settings)) return undefined;
+  const age = ageOf(state, steady);
+  if (age <= (settings.maxAge ?? Infinity)) return age < Infinity ? age : undefined;
+  return settings.whenStale === 'refuse' || (state as RaftState).leader === null ? null : undefined;
+}
+
 export const raft = {
   ...plain,
   build: (setup) => {
     const built = build(setup);
-    return { ...built, protocol: withQueue(built.protocol as Protocol<RaftTypes>, setup) };
+    return {
+      ...built,
+      protocol: withQueue(withLocalReads(built.protocol as Protocol<RaftTypes>, setup), setup),
+    };
   },
   awaited: awaitedBy,
   agreesBy: 'log',
@@ -82,11 +100,12 @@ export const raft = {
     },
     'one-trial': (setup) => resolveRaftConfig(setup).breaker !== undefined,
   },
+  age: statedAge,
   readsAlone: (setup) => resolveRaftConfig(setup).reads === 'local',
   heartbeat: (setup) => resolveRaftConfig(setup).heartbeat,
   settles: (setup) => {
-    const { electionTimeoutMax, heartbeat } = resolveRaftConfig(setup);
-    return ELECTIONS * electionTimeoutMax + heartbeat;
+    const { electionTimeoutMax, heartbeat, shipEvery = [] } = resolveRaftConfig(setup);
+    return ELECTIONS * electionTimeoutMax + heartbeat + Math.max(0, ...shipEvery);
   },
   leave: ({ state }, setup) => {
     const since = isJoining(state!) ? state.since : 0;
@@ -104,7 +123,7 @@ export const raft = {
       raftExtension,
       setup.kindOf,
     );
-    const protocol = withQueue(joiningRaft, setup);
+    const protocol = withQueue(withLocalReads(joiningRaft, setup), setup);
     return {
       again: null,
       from: (_, versions) => {

@@ -21,6 +21,10 @@ export function firstOperation(entries: readonly RaftEntry[]): OperationId {
 const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
+/** The last index that may be sent to a replica now. */
+export const sendable = ({ log }: RaftState, { pace }: ReplicationProgress): number =>
+  pace ? pace.upTo : lastIndex(log);
+
 export function sendAppend(
   state: RaftState,
   lead: LeaderState,
@@ -30,18 +34,23 @@ export function sendAppend(
 ): void {
   if (isStalled(lead, context)) return;
   const progress = lead.progress[to]!;
-  if (progress.next <= state.log.first) {
+  const due = sendable(state, progress) - progress.next + 1;
+  const isCompacted = progress.next <= state.log.first;
+  if (isCompacted && (due > 0 || !progress.pace)) {
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  const prevLogIndex = progress.next - 1;
-  const keepsUp = lead.newest.length > 0 && progress.next === lastIndex(state.log);
-  const entries = keepsUp ? lead.newest : entriesFrom(state.log, progress.next, BATCH);
+  // A learner that waits for a snapshot gets heartbeats that refer to entry 0, on which all logs agree.
+  const prevLogIndex = isCompacted ? 0 : progress.next - 1;
+  const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
+  const entries = keepsUp
+    ? lead.newest
+    : entriesFrom(state.log, progress.next, Math.min(BATCH, due));
   context.out.send(to, {
     kind: 'append-entries',
     term: state.term,
     prevLogIndex,
-    prevLogTerm: termAt(state.log, prevLogIndex),
+    prevLogTerm: isCompacted ? 0 : termAt(state.log, prevLogIndex),
     entries,
     leaderCommit: state.commitIndex,
     round: lead.round,
@@ -75,7 +84,8 @@ export function replicate(
 ): void {
   for (const to of state.members) {
     if (to === state.self) continue;
-    if (!lead.progress[to]!.probing) sendAppend(state, lead, context, to, serves);
+    const { probing, pace } = lead.progress[to]!;
+    if (!probing && !pace) sendAppend(state, lead, context, to, serves);
   }
 }
 

@@ -10,9 +10,12 @@ import { abandonForwarded, answer, loseLeader, ownReply } from './roles.ts';
 import { gathered } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
+export const readsLocally = ({ config }: RaftContext, { op, linearizable }: Request): boolean =>
+  config.reads === 'local' && op.f === 'read' && !linearizable;
+
 export function admit(state: RaftState, context: RaftContext, request: Request): void {
   const { leader, role } = state;
-  if (context.config.reads === 'local' && request.op.f === 'read') {
+  if (readsLocally(context, request)) {
     context.out.note({ kind: 'local-read', id: request.id, index: state.lastApplied });
     const reply = context.machine.read(state.machine, request.op);
     context.out.respond(request.id, ownReply(state, reply));

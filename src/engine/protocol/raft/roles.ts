@@ -41,8 +41,8 @@ export function abandonForwarded(
   { out }: RaftContext,
   leader: ReplicaId | null,
 ): void {
-  for (const [id, { request, to }] of state.forwarded) {
-    if (to === leader) continue;
+  for (const [id, { request, to, outlastsLeader }] of state.forwarded) {
+    if (to === leader || outlastsLeader) continue;
     state.forwarded.delete(id);
     const outcome = request.op.f === 'read' ? 'failed' : 'unknown';
     out.respond(id, { outcome, why: 'stepped-down', answeredBy: NO_REPLICAS });

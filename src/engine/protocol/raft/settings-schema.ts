@@ -41,6 +41,16 @@ export interface RaftScenarioSettings {
    * `local`: any replica replies at once, possibly stale, like etcd's serializable reads.
    */
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
+  /** With local reads: answers state a bound on their staleness. */
+  age?: boolean;
+  /** With local reads: a replica answers only if its data is at most this old. Implies `age`. */
+  maxAge?: Micros;
+  /** With local reads: read-your-writes and monotonic reads. */
+  session?: boolean;
+  /** What a replica does with a read that `maxAge` or `session` does not let it answer. Default: `forward`. */
+  whenStale?: 'forward' | 'refuse';
+  /** By host: the interval at which it gets entries while it is a learner. Default: 0, at once. */
+  shipEvery?: Record<string, Micros>;
   /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number; // Default: 10,000 (1%).
   /** Hosts of the initial voters. Default: all. The others are learners and can be added later. */
@@ -92,6 +102,11 @@ export const raftSettingsSchema = v.strictObject({
   ),
   snapshotAfter: v.exactOptional(integer(1, LIMITS.operations)),
   reads: v.exactOptional(v.picklist(['read-index', 'lease', 'follower', 'local'])),
+  age: v.exactOptional(v.boolean()),
+  maxAge: v.exactOptional(timer),
+  session: v.exactOptional(v.boolean()),
+  whenStale: v.exactOptional(v.picklist(['forward', 'refuse'])),
+  shipEvery: v.exactOptional(v.record(id, timerOrOff)),
   driftBound: v.exactOptional(micros(0, LIMITS.drift)),
   members: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
   membership: v.exactOptional(v.picklist(['joint', 'single-server'])),
@@ -109,7 +124,7 @@ export function checkRaft(
 ): ValidationFailure | null {
   const path = `${service}.raft`;
   const { electionTimeoutMin, electionTimeoutMax } = raftConfig([], settings);
-  const { elapsed, members, start = {} } = settings as RaftScenarioSettings;
+  const { elapsed, members, shipEvery = {}, start = {} } = settings as RaftScenarioSettings;
   const problem =
     // Compare after applying defaults, since only one of the two may be set.
     ordered(electionTimeoutMin, electionTimeoutMax, path, [
@@ -119,6 +134,8 @@ export function checkRaft(
     (elapsed && checkLatency(elapsed, `${path}.elapsed`)) ??
     (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
   if (problem) return problem;
+  const stranger = Object.keys(shipEvery).find((host) => !hosts.includes(host));
+  if (stranger) return unknown('service-host', stranger, `${path}.shipEvery.${stranger}`);
   for (const [host, { term, log = [] }] of Object.entries(start)) {
     if (!hosts.includes(host)) return unknown('service-host', host, `${path}.start.${host}`);
     const falls = log.findIndex((each, i) => i > 0 && each < log[i - 1]!);

@@ -69,6 +69,8 @@ export interface RaftConfig {
   /** How long after a majority-acknowledged heartbeat round no other leader can be elected; 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
+  /** By replica: the interval at which it gets entries while it is a learner; 0 means at once. */
+  readonly shipEvery?: readonly Micros[];
   /** Circuit breaker for calls to other services. Absent means none. */
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;

@@ -3,23 +3,49 @@
  * snapshot to followers that need compacted entries. Simplification: a snapshot is taken instantly and sent in one
  * message.
  */
-import type { ReplicaId } from '../../model.ts';
+import type { OperationId, ReplicaId } from '../../model.ts';
 import { follow } from './append-entries.ts';
 import { entriesFrom, entryAt, termAt } from './log.ts';
-import type { RaftMessage, Snapshot } from './messages.ts';
+import type { RaftEntry } from './log.ts';
+import type { RaftMessage, Round, Snapshot } from './messages.ts';
 import { configurationAt } from './membership.ts';
 import { applyCommitted } from './replicate.ts';
 import { writtenVote } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
+export const operationOf = (entry: RaftEntry | undefined): OperationId =>
+  entry?.kind === 'command' ? entry.request.id : 0;
+
+/** The operation of each entry up to `index`. Chunks merge like a binary counter, so few ids are ever copied. */
+export function operationsUpTo(
+  { compacted, log }: RaftState,
+  index: number,
+): Snapshot['operations'] {
+  const chunks = compacted.slice();
+  const from = chunks.reduce((count, { length }) => count + length, 0);
+  let added = Array.from({ length: index + 1 - from }, (_, at) =>
+    operationOf(entryAt(log, from + at)),
+  );
+  while ((chunks.at(-1)?.length ?? Infinity) <= added.length) added = chunks.pop()!.concat(added);
+  return [...chunks, added];
+}
+
 /** Snapshots the applied state. Null only if an injected bug has truncated applied entries. */
-function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
+export function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
   const index = state.lastApplied;
   const last = entryAt(state.log, index);
   if (!last) return null;
   const configuration = configurationAt(state, index);
   const sessions = config.bug === 'snapshot-without-sessions' ? [] : [...state.sessions];
-  return { index, last, configuration, machine: machine.snapshot(state.machine), sessions };
+  return {
+    index,
+    last,
+    configuration,
+    machine: machine.snapshot(state.machine),
+    sessions,
+    epoch: state.epoch,
+    operations: operationsUpTo(state, index),
+  };
 }
 
 /** Persists a snapshot record, which replaces the whole journal. */
@@ -48,6 +74,7 @@ export function compact(state: RaftState, context: RaftContext): void {
   if (!snapshot) return;
   const first = lastApplied - Math.floor(snapshotAfter / 2);
   state.settled = snapshot.configuration;
+  state.compacted = snapshot.operations;
   log.entries = entriesFrom(log, first).slice();
   log.first = first;
   context.out.note({ kind: 'compacted', index: first });
@@ -71,15 +98,22 @@ export function sendSnapshot(
   progress.next = index + 1;
   progress.probing = true;
   context.out.note({ kind: 'sent-snapshot', to, index });
-  context.out.send(to, {
-    kind: 'install-snapshot',
-    term: state.term,
-    round: lead.round,
-    snapshot,
-    ids: context.machine.versions(state.machine).map(({ value }) => value.id),
-    serves: 0,
-  });
+  context.out.send(to, snapshotMessage(state, context, snapshot, lead.round));
 }
+
+export const snapshotMessage = (
+  state: RaftState,
+  { machine }: RaftContext,
+  snapshot: Snapshot,
+  round: Round,
+): Extract<RaftMessage, { kind: 'install-snapshot' }> => ({
+  kind: 'install-snapshot',
+  term: state.term,
+  round,
+  snapshot,
+  ids: machine.versions(state.machine).map(({ value }) => value.id),
+  serves: 0,
+});
 
 /** InstallSnapshot (Figure 13). A log that already has the snapshot's last entry is kept. */
 export function onInstallSnapshot(
@@ -93,7 +127,10 @@ export function onInstallSnapshot(
   if (!old) {
     follow(state, context, from, term);
     if (index > state.commitIndex) {
-      if (termAt(state.log, index) !== last.term) install(state, context, snapshot);
+      if (termAt(state.log, index) !== last.term) {
+        context.out.note({ kind: 'installed-snapshot', index });
+        install(state, context, snapshot);
+      }
       state.commitIndex = index;
       applyCommitted(state, context);
     }
@@ -111,7 +148,8 @@ export function onInstallSnapshot(
   });
 }
 
-function install(state: RaftState, context: RaftContext, snapshot: Snapshot): void {
+/** Replaces the log and the applied state with `snapshot`. */
+export function install(state: RaftState, context: RaftContext, snapshot: Snapshot): void {
   const { index, last, configuration, machine, sessions } = snapshot;
   Object.assign(state.log, { entries: [last], first: index, length: index + 1 });
   state.machine = context.machine.restore(machine);
@@ -120,6 +158,6 @@ function install(state: RaftState, context: RaftContext, snapshot: Snapshot): vo
   state.lastApplied = index;
   state.configuration = configuration;
   state.settled = configuration;
-  context.out.note({ kind: 'installed-snapshot', index });
+  state.compacted = snapshot.operations;
   persistSnapshot(state, context, snapshot, true);
 }

@@ -1,5 +1,7 @@
 import type {
+  Branches,
   ClientId,
+  Input,
   Micros,
   OperationId,
   Out,
@@ -18,6 +20,7 @@ import type {
   RaftRecord,
   RaftTimer,
   Round,
+  Snapshot,
   RaftSession,
   MembershipRequest,
 } from './messages.ts';
@@ -33,6 +36,19 @@ export interface ReplicationProgress {
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
+  /** For a learner with a pace: the last index that may be sent, and when more follows (shipping.ts). */
+  pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
+}
+
+/** A leadership transfer in progress (transfer.ts). */
+export interface Transfer extends MembershipRequest {
+  readonly to: ReplicaId;
+  /** The heartbeat round that the target must acknowledge first. */
+  readonly round: Round;
+  /** Waits for the target to answer, then for the change of voters, then for pending requests. */
+  readonly phase: 'checking' | 'voters' | 'draining';
+  /** When this phase is given up. */
+  readonly until: Micros;
 }
 
 export interface PendingRead {
@@ -59,6 +75,7 @@ export interface LeaderState {
   syncingSince: Micros | null;
   /** Appended but uncommitted operations, each with the replica to reply to. */
   readonly writes: Map<OperationId, ReplicaId>;
+  transfer: Transfer | null;
 }
 
 export type RaftRole =
@@ -77,6 +94,8 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the index to apply before serving it (dissertation 6.4). */
   readonly readIndex?: number;
+  /** Set if the request stays open when `to` hands over its leadership. */
+  readonly outlastsLeader?: true;
 }
 
 export interface RaftState {
@@ -89,6 +108,14 @@ export interface RaftState {
   settled: Configuration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;
+  /** Identifies the takeover from which this log descends; 0 if there was none (takeover.ts). */
+  epoch: number;
+  /** True between a takeover with a delay and taking office. */
+  opening: boolean;
+  /** When each replica of an earlier epoch was last sent a snapshot. */
+  invitedAt: Readonly<Record<ReplicaId, Micros>>;
+  /** The operations in the last snapshot. */
+  compacted: Snapshot['operations'];
   /** True if the journal was empty at boot. */
   readonly fresh: boolean;
   // Persistent state (Figure 2).
@@ -123,6 +150,11 @@ export interface RaftTypes {
 
 /** Hooks for Raft features that few runs need (extension.ts), so that the page can lazy-load them. */
 export interface Extension {
+  /** Returns the `out` for a step. */
+  out(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
+  /** Returns true if it has processed the input, so that Raft must not. */
+  handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
+  readonly branches: Branches<RaftTypes>;
   begin(state: RaftState, context: RaftContext): void;
   end(state: RaftState, context: RaftContext): void;
   /** Handles the message kinds that only the extension sends. */

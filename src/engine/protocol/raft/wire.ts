@@ -32,6 +32,7 @@ export function messageClass(message: RaftMessage): MessageClass {
     case 'request-vote-reply':
     case 'pre-vote':
     case 'pre-vote-reply':
+    case 'timeout-now':
       return 'vote';
   }
 }
@@ -81,6 +82,7 @@ export function serves(message: RaftMessage): OperationId {
       return message.id;
     case 'request-vote':
     case 'request-vote-reply':
+    case 'timeout-now':
       return 0;
   }
 }

@@ -67,6 +67,7 @@ function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] |
   for (const intervention of scenario.timeline) {
     if (intervention.kind === 'members')
       voters = unavailable.size === 0 ? intervention.hosts : null;
+    else if (intervention.kind === 'transfer') voters = null;
     else if (intervention.kind === 'pause') unavailable.add(`paused ${intervention.host}`);
     else if (intervention.kind === 'resume') unavailable.delete(`paused ${intervention.host}`);
     else if (intervention.kind === 'restart') unavailable.delete(`down ${intervention.host}`);

@@ -72,6 +72,8 @@ const written = (it: ValueNounsEn) => ({
     'stepped-down': {
       'higher-term': (p: At) => `${p.place} steps down as leader: a higher term has begun.`,
       'lost-majority': (p: At) => `${p.place} steps down as leader: it no longer hears a majority.`,
+      transfer: (p: At) => `${p.place} steps down as leader: it has handed over.`,
+      takeover: (p: At) => `${p.place} steps down as leader because of a takeover.`,
       removed: (p: At) => `${p.place} steps down as leader: it is no longer a voting member.`,
     },
     'lost-leader': (p: SeveralReplicas & { other: string }) =>
@@ -90,6 +92,15 @@ const written = (it: ValueNounsEn) => ({
     },
     appended: (p: About & { index: number }) =>
       `${p.place} appends ${p.what} as log entry ${p.index}.`,
+    transfer: {
+      began: (p: At & { other: string }) =>
+        `${p.place} starts to transfer leadership to ${p.other}.`,
+      aborted: (p: At & { other: string }) => `${p.place} gives up the transfer to ${p.other}.`,
+    },
+    'took-over': (p: Others & { index: number }) =>
+      `Takeover: ${p.place} declares its log committed up to entry ${p.index}. The voters are now ${p.others}.`,
+    rejoined: (p: At & { other: string; index: number }) =>
+      `${p.place} learns of the takeover and installs a snapshot from ${p.other} (log entry ${p.index}). Any writes that it does not contain are rolled back.`,
     'changed-members': (p: Others & { index: number; joint: boolean }) =>
       p.joint
         ? `${p.place} starts a membership change to ${p.others}, by joint consensus (log entry ${p.index}).`

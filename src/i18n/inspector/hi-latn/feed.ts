@@ -55,6 +55,8 @@ const written = (it: ValueNounsHi): FeedWords => ({
     'stepped-down': {
       'higher-term': (p) => `${p.place} ab leader nahi: naya term shuru ho gaya.`,
       'lost-majority': (p) => `${p.place} ab leader nahi: majority se contact toot gaya.`,
+      transfer: (p) => `${p.place} ab leader nahi: usne leadership saunp di.`,
+      takeover: (p) => `${p.place} takeover ki wajah se ab leader nahi raha.`,
       removed: (p) => `${p.place} ab leader nahi: woh voting member nahi raha.`,
     },
     'lost-leader': (p) =>
@@ -72,6 +74,14 @@ const written = (it: ValueNounsHi): FeedWords => ({
         `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: leader se khabar mil rahi hai.`,
     },
     appended: (p) => `${p.place} log entry ${p.index} jodta hai: ${p.what}.`,
+    transfer: {
+      began: (p) => `${p.place} leadership ${p.other} ko transfer karna shuru karta hai.`,
+      aborted: (p) => `${p.place} ${p.other} ko leadership dene ki koshish chhod deta hai.`,
+    },
+    'took-over': (p) =>
+      `Takeover: ${p.place} log entry ${p.index} tak sab kuch committed maan leta hai. Ab voters hain: ${p.others}.`,
+    rejoined: (p) =>
+      `${p.place} ko takeover ka pata chalta hai, aur woh ${p.other} ka snapshot le leta hai (log entry ${p.index}). Jo writes usmein nahi hain, unka rollback ho jaata hai.`,
     'changed-members': (p) =>
       p.joint
         ? `${p.place} joint consensus se membership badalna shuru karta hai. Naye members: ${p.others} (log entry ${p.index}).`

@@ -51,6 +51,8 @@ const written = (it: ValueNounsHi): FeedWords => ({
     'stepped-down': {
       'higher-term': (p) => `${p.place} अब leader नहीं: नया term शुरू हो गया।`,
       'lost-majority': (p) => `${p.place} अब leader नहीं: majority से संपर्क टूट गया।`,
+      transfer: (p) => `${p.place} अब leader नहीं: उसने leadership सौंप दी।`,
+      takeover: (p) => `${p.place} takeover की वजह से अब leader नहीं रहा।`,
       removed: (p) => `${p.place} अब leader नहीं: वह voting member नहीं रहा।`,
     },
     'lost-leader': (p) =>
@@ -68,6 +70,14 @@ const written = (it: ValueNounsHi): FeedWords => ({
         `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: leader से ख़बर मिल रही है।`,
     },
     appended: (p) => `${p.place} log entry ${p.index} जोड़ता है: ${p.what}।`,
+    transfer: {
+      began: (p) => `${p.place} leadership ${p.other} को सौंपना शुरू करता है।`,
+      aborted: (p) => `${p.place} ${p.other} को leadership सौंपने की कोशिश छोड़ देता है।`,
+    },
+    'took-over': (p) =>
+      `Takeover: ${p.place} log entry ${p.index} तक सब कुछ committed मान लेता है। अब voter हैं: ${p.others}।`,
+    rejoined: (p) =>
+      `${p.place} को takeover का पता चलता है, और वह ${p.other} का snapshot ले लेता है (log entry ${p.index})। जो write उसमें नहीं हैं, उनका rollback हो जाता है।`,
     'changed-members': (p) =>
       p.joint
         ? `${p.place} joint consensus से membership बदलना शुरू करता है। नए member: ${p.others} (log entry ${p.index})।`

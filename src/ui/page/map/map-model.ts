@@ -129,7 +129,9 @@ function signs(
     const name = placeName(words, called) + away;
     const shortName = shortPlaceName(words, called) + away;
     const isOtherDown = slot < 0 && slice.serviceSigns?.[host.id]?.value === null;
-    const isTooStale = settings.dynamo?.darkAfter !== undefined && slice.looks?.[slot] === null;
+    const isTooStale =
+      (settings.dynamo?.darkAfter ?? settings.raft?.maxAge) !== undefined &&
+      slice.looks?.[slot] === null;
     const refuses = isTooStale ? 'all' : refusing?.[host.id];
     const lamp = isOtherDown ? 'crashed' : lampOf(replica, refuses);
     const leader = replica

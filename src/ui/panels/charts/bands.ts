@@ -119,6 +119,8 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
     case 'invoke':
     case 'move':
     case 'members':
+    case 'takeover':
+    case 'transfer':
     case 'switch':
     case 'message':
     case 'answer':

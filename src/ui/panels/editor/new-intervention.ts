@@ -19,6 +19,8 @@ export const EDITOR_INTERVENTION_KINDS = [
   'set',
   'move',
   'members',
+  'transfer',
+  'takeover',
   'switch',
   'invoke',
   'message',
@@ -81,6 +83,12 @@ export function defaultIntervention(
     case 'members': {
       const [service] = Object.entries(draft.services);
       return service ? { kind, at, service: service[0], hosts: [...service[1].hosts] } : null;
+    }
+    case 'transfer':
+    case 'takeover': {
+      const [service] = Object.entries(draft.services);
+      const last = service?.[1].hosts.at(-1);
+      return service && last ? { kind, at, service: service[0], host: last } : null;
     }
     case 'switch': {
       const service = Object.entries(draft.services).find(([, one]) => !needsLog(one));

@@ -135,6 +135,9 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
       return <Setting path={path} act={act} />;
     case 'members':
       return <Members path={path} act={act} />;
+    case 'transfer':
+    case 'takeover':
+      return <NewLeader path={path} act={act} />;
     case 'switch':
       return <Switch path={path} />;
     case 'move':
@@ -324,6 +327,39 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
         options={hosts.map((value) => ({ value, label: placeName(words, value) }))}
         chosen={act.hosts}
         onChoose={(chosen) => set(`${path}.hosts`, [...chosen])}
+      />
+    </>
+  );
+}
+
+function NewLeader({
+  path,
+  act,
+}: {
+  readonly path: string;
+  readonly act: Of<'transfer' | 'takeover'>;
+}) {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const { hosts: voters = [], ...rest } = act;
+  const hostsOf = (service: string) => draft.services[service]?.hosts ?? [];
+  const options = hostsOf(act.service).map((value) => ({ value, label: placeName(words, value) }));
+  return (
+    <>
+      <ChoiceField
+        path={`${path}.service`}
+        label={text.fields.service}
+        options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
+        onChoose={(service) => set(path, { ...rest, service, host: hostsOf(service)[0] })}
+      />
+      <ChoiceField path={`${path}.host`} label={text.fields.host} options={options} />
+      <PicksField
+        path={`${path}.hosts`}
+        label={text.fields.deciders}
+        options={options}
+        chosen={voters}
+        onChoose={(hosts) => set(path, hosts.length > 0 ? { ...rest, hosts: [...hosts] } : rest)}
       />
     </>
   );

@@ -1,12 +1,13 @@
 import { useState } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import { LIMITS } from '../../../engine/index.ts';
+import { LIMITS, modePreset } from '../../../engine/index.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { Presets } from './presets.tsx';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Clock offsets: none, typical drift without NTP, one bad NTP reply (both signs), and a wrong minute. */
@@ -68,6 +69,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
           {text.copy.crashMeans} {text.copy.pauseMeans}
         </p>
       </fieldset>
+      <Leadership breaking={breaking} now={now} />
       <Presets
         key={`clock ${host}`}
         legend={text.copy.clock}
@@ -98,6 +100,45 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
         onSet={(by) => intervene(setIntervention('disk', host, by))}
       />
     </>
+  );
+}
+
+/** Offered where the host has a replica of a service with a leader: the service on screen, if it is one. */
+function Leadership({
+  breaking,
+  now,
+}: {
+  readonly breaking: FaultPanelContext;
+  readonly now: HostNow;
+}) {
+  const { tongue: context, slice, act: intervene } = breaking;
+  const { says: text, scenario } = context;
+  const { host } = now;
+  const shown = focusOf(scenario).service;
+  const hasLeader = (id: string): boolean =>
+    scenario.services[id]!.hosts.includes(host) &&
+    modePreset((id === shown ? slice.switched : null) ?? scenario.services[id]!.mode).agreesBy ===
+      'log';
+  const service = [shown, ...Object.keys(scenario.services)].find(hasLeader);
+  if (service === undefined) return null;
+  const isRunning = now.up && !now.paused;
+  return (
+    <fieldset className="break-deeds">
+      <legend>{text.copy.leadership}</legend>
+      <div className="break-row">
+        <FaultButton
+          label={text.copy.transfer}
+          idle={slice.leader === host}
+          onDo={() => intervene({ kind: 'transfer', service, host })}
+        />
+        <FaultButton
+          label={text.copy.takeover}
+          idle={!isRunning}
+          onDo={() => intervene({ kind: 'takeover', service, host })}
+        />
+      </div>
+      <p className="second">{text.copy.leadershipMeans}</p>
+    </fieldset>
   );
 }
 

@@ -131,6 +131,8 @@ class PayloadDescriber {
       }
       case 'read-index':
         return text.readIndex({ ...ends, what: this.what(message.id), index: message.index });
+      case 'timeout-now':
+        return text.timeoutNow(ends);
       case 'not-leader':
         return text.notLeader({ ...ends, what: this.what(message.id) });
       case 'heartbeat':

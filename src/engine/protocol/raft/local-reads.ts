@@ -1,0 +1,141 @@
+/**
+ * Wraps Raft so that a replica answers a read from its own state only if that is recent enough.
+ *
+ * Age needs no synchronized clocks. A follower puts its monotonic time on each acknowledgement. Once a majority has
+ * confirmed a later heartbeat round, the leader returns that time with its commit index: every write acknowledged
+ * before that time is at or below that index. A replica's age is the time since the newest mark that it has applied.
+ *
+ * For sessions, each reply carries the log position that it reflects, and the client sends the highest one back.
+ */
+import { isBefore } from '../../model.ts';
+import type { LogPosition, Micros, Out, Protocol, ReplicaId, Reply, Request } from '../../model.ts';
+import { delegateOut } from '../delegate-out.ts';
+import { termAt } from './log.ts';
+import type { FreshnessMark, RaftMessage } from './messages.ts';
+import type { RaftScenarioSettings } from './settings-schema.ts';
+import type { LeaderState, RaftState, RaftTypes } from './state.ts';
+
+type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
+
+/** What the leader knows of a follower's clock. */
+interface FollowerClock {
+  /** A time of the follower that waits for a confirmed round, and when the leader received it. */
+  readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
+  readonly confirmed: Micros;
+  readonly mark: FreshnessMark | null;
+}
+
+interface AgedState extends RaftState {
+  /** This replica has applied every write that was acknowledged before this time on its monotonic clock. */
+  freshAt: Micros;
+  clocks: Readonly<Record<ReplicaId, FollowerClock>>;
+}
+
+const UNHEARD: FollowerClock = { waiting: null, confirmed: -Infinity, mark: null };
+
+export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
+  age === true || maxAge !== undefined;
+
+/** Infinity until the replica has applied a mark. */
+export const ageOf = (state: object, now: Micros): Micros =>
+  Math.max(0, now - (state as AgedState).freshAt);
+
+const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
+
+/** The leader's state, once it has committed an entry of its term and so knows all earlier commits. */
+const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
+  role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
+
+function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
+  const lead = leading(state);
+  let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
+  if (!lead) return null;
+  if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
+  // Between two shipments a learner keeps the last mark that it can reach.
+  const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
+  if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
+  state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
+  return mark;
+}
+
+function heard(state: AgedState, from: ReplicaId, message: RaftMessage, now: Micros): void {
+  if ((message.epoch ?? 0) !== state.epoch) return;
+  if (message.kind === 'append-entries' && message.mark) {
+    const { time, index } = message.mark;
+    if (index <= state.lastApplied) state.freshAt = Math.max(state.freshAt, time);
+  } else if (message.kind === 'append-entries-reply' && message.time !== undefined) {
+    const known = state.clocks[from] ?? UNHEARD;
+    const waiting = known.waiting ?? { time: message.time, receivedAt: now };
+    state.clocks = { ...state.clocks, [from]: { ...known, waiting } };
+  }
+}
+
+export function createLocalReadsRaft(
+  raft: Protocol<RaftTypes>,
+  settings: ReadSettings,
+): Protocol<RaftTypes> {
+  const { maxAge = Infinity, session = false, whenStale = 'forward' } = settings;
+  const isAged = statesAge(settings);
+
+  const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
+    ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
+
+  /** `age` is that of a read answered in this step. */
+  function effects(
+    state: AgedState,
+    now: Micros,
+    age: Micros,
+    out: Out<RaftTypes>,
+  ): Out<RaftTypes> {
+    const completed = (reply: Reply): Reply => {
+      // Leave a refusal, and a reply that another replica made, as it is.
+      if (reply.answeredBy[0] !== state.self) return reply;
+      const isRead = reply.outcome === 'ok' && reply.seen && reply.data === undefined;
+      return {
+        ...reply,
+        ...(session && { position: positionOf(state) }),
+        ...(isAged && isRead && age < Infinity && { age }),
+      };
+    };
+    const outgoing = (to: ReplicaId, message: RaftMessage): RaftMessage => {
+      if (message.kind === 'forward-reply') return { ...message, reply: completed(message.reply) };
+      if (isAged && message.kind === 'append-entries-reply') return { ...message, time: now };
+      if (!isAged || message.kind !== 'append-entries') return message;
+      const mark = markFor(state, to);
+      return mark ? { ...message, mark } : message;
+    };
+    return {
+      ...delegateOut(out),
+      send: (to, message) => out.send(to, outgoing(to, message)),
+      respond: (id, reply) => out.respond(id, completed(reply)),
+    };
+  }
+
+  return {
+    ...raft,
+    boot: (self, config, journal): AgedState => ({
+      ...raft.boot(self, config, journal),
+      freshAt: -Infinity,
+      clocks: {},
+    }),
+    step(raftState, input, config, out) {
+      const state = raftState as AgedState;
+      const { epoch } = state;
+      const now = input.steady ?? input.now;
+      if (input.kind === 'invoke' && input.request.op.f === 'read' && !input.request.linearizable) {
+        const { request } = input;
+        if (isRecent(state, request, now))
+          return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
+        if (whenStale === 'refuse') {
+          out.note({ kind: 'refused', id: request.id, why: 'too-old' });
+          return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });
+        }
+        input = { ...input, request: { ...request, linearizable: true } };
+      }
+      raft.step(state, input, config, effects(state, now, 0, out));
+      if (state.epoch !== epoch) Object.assign(state, { freshAt: -Infinity, clocks: {} });
+      if (input.kind === 'deliver') heard(state, input.from, input.message, now);
+      state.freshAt = Math.max(state.freshAt, leading(state)?.confirmed ?? -Infinity);
+    },
+  };
+}

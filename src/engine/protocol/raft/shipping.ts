@@ -1,0 +1,41 @@
+/**
+ * Log shipping at a pace. A learner with an interval gets the committed entries at each multiple of it on the leader's
+ * clock, and only heartbeats in between. A replica that votes, or is about to, gets every entry at once.
+ */
+import type { ReplicaId } from '../../model.ts';
+import { sendAppend } from './replicate.ts';
+import type { LeaderState, RaftContext, RaftState } from './state.ts';
+
+const isLearner = (
+  { configuration, wanted }: RaftState,
+  { transfer }: LeaderState,
+  id: ReplicaId,
+): boolean =>
+  !configuration.groups.some((group) => group.includes(id)) &&
+  !(wanted && wanted.order >= configuration.order && wanted.members.includes(id)) &&
+  !transfer?.members.includes(id);
+
+export function ship(state: RaftState, context: RaftContext): void {
+  const { config, now, out } = context;
+  const { role: lead } = state;
+  if (!config.shipEvery || lead.kind !== 'leader') return;
+  let shipped = false;
+  let nextAt = Infinity;
+  for (const [id, every] of config.shipEvery.entries()) {
+    const progress = lead.progress[id]!;
+    if (every === 0 || id === state.self) continue;
+    const wasPaced = progress.pace !== undefined;
+    if (!isLearner(state, lead, id)) {
+      progress.pace = undefined;
+      if (wasPaced) sendAppend(state, lead, context, id);
+      continue;
+    }
+    if (!progress.pace || now >= progress.pace.nextAt) {
+      progress.pace = { upTo: state.commitIndex, nextAt: every * (Math.floor(now / every) + 1) };
+      sendAppend(state, lead, context, id);
+      shipped = true;
+    }
+    nextAt = Math.min(nextAt, progress.pace.nextAt);
+  }
+  if (shipped) out.setTimer('ship', nextAt - now, nextAt - now);
+}

@@ -1,0 +1,166 @@
+/**
+ * Forced takeover, which is not part of Raft: one replica declares its whole log committed and names new voters
+ * without asking the old ones, like PostgreSQL's `promote` or etcd's `--force-new-cluster`. This starts a new epoch,
+ * inside which Raft's rules hold again. Messages do not cross epochs. A replica that meets a later epoch replaces its
+ * state with a snapshot of it, and so rolls back what only its own epoch had.
+ */
+import type { Branches, Input, Out, ReplicaId } from '../../model.ts';
+import { delegateOut } from '../delegate-out.ts';
+import { becomeLeader } from './election.ts';
+import { appendEntry, entriesFrom, lastIndex } from './log.ts';
+import { onStored } from './membership.ts';
+import type { RaftMessage } from './messages.ts';
+import { applyCommitted, startRound } from './replicate.ts';
+import { loseLeader, resetElectionTimer, stepDown } from './roles.ts';
+import {
+  install,
+  operationOf,
+  operationsUpTo,
+  snapshotMessage,
+  takeSnapshot,
+} from './snapshots.ts';
+import { FOLLOWER, persistVote } from './state.ts';
+import type { RaftContext, RaftState, RaftTypes } from './state.ts';
+
+type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
+type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
+
+/** Wraps `out` so that messages carry the sender's epoch, if there has been a takeover. */
+export function withEpoch(
+  state: RaftState,
+  input: Input<RaftTypes>,
+  out: Out<RaftTypes>,
+): Out<RaftTypes> {
+  const mayChange = input.kind === 'takeover' || (input.kind === 'deliver' && input.message.epoch);
+  if (state.epoch === 0 && !mayChange) return out;
+  return {
+    ...delegateOut(out),
+    send: (to, message) => out.send(to, { ...message, epoch: state.epoch }),
+  };
+}
+
+function becomeFollower(state: RaftState, context: RaftContext): void {
+  if (state.role.kind === 'leader') stepDown(state, state.role, context, 'takeover');
+  state.role = FOLLOWER;
+  loseLeader(state, context);
+}
+
+/** A leader that takes over without a delay stays in office, and acknowledges the writes that were waiting. */
+export function takeOver(
+  state: RaftState,
+  context: RaftContext,
+  { members, delay, order }: Takeover,
+): void {
+  const { log, self } = state;
+  const { out } = context;
+  if (state.role.kind !== 'leader' || delay > 0) becomeFollower(state, context);
+  // The replica's id keeps the epochs of two simultaneous takeovers apart.
+  const { length } = state.members;
+  state.epoch = Math.max(Math.floor(state.epoch / length) + 1, order) * length + self;
+  state.wanted = null;
+  out.note({ kind: 'took-over', index: lastIndex(log), members });
+  const entry = {
+    term: state.term,
+    kind: 'configuration',
+    members,
+    order: Math.max(order, state.configuration.order),
+  } as const;
+  appendEntry(log, entry);
+  // Persist first, so that the replies to waiting writes wait for the disk.
+  out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
+  onStored(state, lastIndex(log));
+  state.commitIndex = lastIndex(log);
+  applyCommitted(state, context);
+  // Keep the machine itself: a wrapper has yet to see which keys have just changed.
+  const { machine } = state;
+  install(state, context, takeSnapshot(state, context)!);
+  state.machine = machine;
+  if (state.role.kind === 'leader') {
+    state.role.transfer = null;
+    startRound(state, state.role, context);
+  } else if (delay > 0) {
+    state.opening = true;
+    out.setTimer('election', delay, delay);
+  } else open(state, context);
+}
+
+/** Takes office without an election. This is safe within the epoch, which no other replica has joined yet. */
+export function open(state: RaftState, context: RaftContext): void {
+  state.opening = false;
+  state.term++;
+  state.votedFor = state.self;
+  persistVote(state, context);
+  becomeLeader(state, context, new Set([state.self]));
+}
+
+function join(
+  state: RaftState,
+  context: RaftContext,
+  from: ReplicaId,
+  { term, snapshot }: InstallSnapshot,
+): void {
+  becomeFollower(state, context);
+  Object.assign(state, { epoch: snapshot.epoch, opening: false, term, votedFor: null });
+  state.commitIndex = snapshot.index;
+  state.heardAt = context.now;
+  context.out.note({ kind: 'rejoined', from, index: snapshot.index });
+  install(state, context, snapshot);
+  resetElectionTimer(context);
+}
+
+/** Sends this epoch's state to a replica of an earlier one, at most once per heartbeat. */
+function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
+  const { config, now, out } = context;
+  if (state.opening || now - (state.invitedAt[to] ?? -Infinity) < config.heartbeat) return;
+  const snapshot = takeSnapshot(state, context);
+  if (!snapshot) return;
+  state.invitedAt = { ...state.invitedAt, [to]: now };
+  out.note({ kind: 'sent-snapshot', to, index: snapshot.index });
+  out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
+}
+
+/** Handles a message of another epoch. Returns false if Raft should process the message. */
+export function crossesEpochs(
+  state: RaftState,
+  context: RaftContext,
+  from: ReplicaId,
+  message: RaftMessage,
+): boolean {
+  const { epoch = 0 } = message;
+  if (epoch < state.epoch) {
+    invite(state, context, from);
+    return true;
+  }
+  if (message.kind === 'install-snapshot') {
+    if (epoch > state.epoch) join(state, context, from, message);
+    // Any replica may send an invitation, so it says nothing about who leads.
+    return message.invitation === true;
+  }
+  if (epoch === state.epoch) return false;
+  // The rejection shows the sender this replica's epoch, and is answered with an invitation.
+  context.out.send(from, {
+    kind: 'append-entries-reply',
+    term: state.term,
+    round: 0,
+    index: 0,
+    refused: { conflictTerm: -1, conflictIndex: state.log.length },
+    copied: false,
+    serves: 0,
+  });
+  return true;
+}
+
+export const raftBranches: Branches<RaftTypes> = {
+  rank: ({ state, journal }) =>
+    state?.epoch ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot.epoch ?? 0,
+  operations({ state, journal }, from) {
+    if (!state) {
+      return journal.flatMap((record) => [
+        ...(record.kind === 'snapshot' ? record.snapshot.operations.flat() : []),
+        ...('entries' in record ? record.entries.map(operationOf) : []),
+      ]);
+    }
+    if (from >= state.log.first) return entriesFrom(state.log, from).map(operationOf);
+    return operationsUpTo(state, lastIndex(state.log)).flat().slice(from);
+  },
+};

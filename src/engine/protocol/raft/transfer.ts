@@ -1,0 +1,99 @@
+/**
+ * Leadership transfer (dissertation 3.10): the leader stops accepting requests, brings the target's log up to date,
+ * and sends it TimeoutNow. It then steps down at once, because voters grant the target's election even under a lease.
+ */
+import type { Input, ReplicaId, Request } from '../../model.ts';
+import { becomeCandidate } from './election.ts';
+import { lastIndex } from './log.ts';
+import { isNear, isSameSet } from './membership.ts';
+import { startRound } from './replicate.ts';
+import { learnLeader } from './requests.ts';
+import { loseLeader, stepDown } from './roles.ts';
+import type { LeaderState, RaftContext, RaftState, RaftTypes, Transfer } from './state.ts';
+
+/** Without `members`, a learner takes the leader's place among the voters. */
+export function beginTransfer(
+  state: RaftState,
+  context: RaftContext,
+  { to, members: given, order }: Extract<Input<RaftTypes>, { kind: 'transfer' }>,
+): void {
+  const { role: lead, self } = state;
+  if (lead.kind !== 'leader' || to === self || lead.transfer?.phase === 'draining') return;
+  const voters = state.configuration.groups.at(-1)!;
+  const swapped = [...voters.filter((id) => id !== self), to].toSorted((a, b) => a - b);
+  const members = given ?? (voters.includes(to) ? voters : swapped);
+  const until = context.now + context.config.electionTimeoutMax;
+  context.out.note({ kind: 'transfer', step: 'began', to });
+  startRound(state, lead, context);
+  lead.transfer = { to, members, order, round: lead.round, phase: 'checking', until };
+}
+
+function abort(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void {
+  lead.transfer = null;
+  context.out.note({ kind: 'transfer', step: 'aborted', to });
+  // Serve the requests that were held meanwhile.
+  state.leader = null;
+  learnLeader(state, context, state.self);
+}
+
+/** The transfer in its next phase, if its present phase is over. */
+function advanced(
+  state: RaftState,
+  lead: LeaderState,
+  context: RaftContext,
+  transfer: Transfer,
+): Transfer {
+  const { to, members, order, round, phase } = transfer;
+  const { groups, index } = state.configuration;
+  const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
+  if (phase === 'checking') {
+    // Nothing changes until the target and all new voters have answered, so that an absent one does no harm.
+    const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
+    const isReady = (id: ReplicaId): boolean =>
+      lead.progress[id]!.acked >= round && isNear(state, lead, id);
+    if (!needed.every(isReady)) return transfer;
+    state.wanted = { members, order };
+    return advanced(state, lead, context, { ...transfer, phase: 'voters', until: Infinity });
+  }
+  if (phase === 'draining' || !isInForce || index > state.commitIndex) return transfer;
+  return { ...transfer, phase: 'draining', until: context.now + context.config.electionTimeoutMax };
+}
+
+export function advanceTransfer(state: RaftState, context: RaftContext): void {
+  const { role: lead, wanted } = state;
+  if (lead.kind !== 'leader' || !lead.transfer) return;
+  const { to, order, until } = lead.transfer;
+  const isOverruled = Math.max(wanted?.order ?? 0, state.configuration.order) > order;
+  if (isOverruled || context.now > until) return abort(state, lead, context, to);
+  lead.transfer = advanced(state, lead, context, lead.transfer);
+  const last = lastIndex(state.log);
+  const isDrained = state.commitIndex === last && lead.reads.length === 0;
+  if (lead.transfer.phase !== 'draining' || !isDrained || lead.progress[to]!.match < last) return;
+  context.out.send(to, { kind: 'timeout-now', term: state.term });
+  stepDown(state, lead, context, 'transfer');
+}
+
+export const isDraining = ({ role }: RaftState): boolean =>
+  role.kind === 'leader' && role.transfer?.phase === 'draining';
+
+/** Holds a client's request for the next leader, for as long as the transfer and one election may take. */
+export function holdForSuccessor(
+  { held }: RaftState,
+  { config, now, out }: RaftContext,
+  request: Request,
+): void {
+  held.set(request.id, { request, until: now + 2 * config.electionTimeoutMax });
+  if (held.size === 1) out.setTimer('gather', config.gather, config.gather);
+}
+
+/** Keeps waiting for the old leader, which in a transfer answers or returns every forwarded request. */
+export function keepForwarded({ forwarded }: RaftState): void {
+  for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });
+}
+
+export function onTimeoutNow(state: RaftState, context: RaftContext, term: number): void {
+  if (term !== state.term || state.role.kind === 'leader') return;
+  keepForwarded(state);
+  loseLeader(state, context);
+  becomeCandidate(state, context, true);
+}

@@ -1,0 +1,187 @@
+/** Log shipping: learners with a pace, takeovers, transfers and local reads, on two or three sites. */
+import { describe, expect, test } from 'vitest';
+import { evaluate } from '../../src/engine/reading/evaluate.ts';
+import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { invariantsOf } from '../../src/engine/scenario/invariants-of.ts';
+import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
+
+const cut = (at: number) => ({ kind: 'cut', at, fibres: ['a-b', 'a-c'] });
+const heal = (at: number) => ({ kind: 'heal', at, fibres: ['a-b', 'a-c'] });
+const takeover = (at: number, host: string, more = {}) => ({
+  kind: 'takeover',
+  at,
+  service: 'main',
+  host,
+  ...more,
+});
+const transfer = (at: number, host: string, more = {}) => ({
+  kind: 'transfer',
+  at,
+  service: 'main',
+  host,
+  ...more,
+});
+const ASYNC = { members: ['a'], shipEvery: { a: S, b: S } };
+
+function played(raft: object, timeline: object[], until = 12 * S, more = {}): Simulation {
+  const simulation = createSimulation(runOf({ ...sites(raft, timeline), ...more }));
+  simulation.runUntil(until);
+  return simulation;
+}
+const value = (simulation: Simulation, measure: string, more = {}) =>
+  evaluate({ measure, ...more }, simulation).value;
+const leaders = (simulation: Simulation) =>
+  ['a', 'b', 'c'].filter((_, slot) => simulation.facts(slot)?.role === 'leader');
+const applied = (simulation: Simulation, slot: number) => simulation.facts(slot)!.lastApplied;
+
+describe('a learner with a pace', () => {
+  test.each([100_000, 2])(
+    'gets entries only at each interval, with a snapshot every %i entries',
+    (snapshotAfter) => {
+      const simulation = played({ ...ASYNC, snapshotAfter }, [], 3 * S);
+      const shipped = applied(simulation, 0);
+      simulation.runUntil(3990 * MS);
+      expect(applied(simulation, 1)).toBe(shipped);
+      expect(applied(simulation, 2)).toBeGreaterThan(shipped + 10);
+      // Heartbeats keep its leader known, so it forwards requests.
+      expect(value(simulation, 'unanswered')).toBe(0);
+    },
+  );
+
+  test('gets every entry at once when it votes', () => {
+    const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
+    expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
+  });
+});
+
+describe('a takeover', () => {
+  test('loses what was not shipped, counted while the old primary is still down', () => {
+    const simulation = played(
+      ASYNC,
+      [{ kind: 'crash', at: 3500 * MS, host: 'a' }, takeover(5 * S, 'b')],
+      4900 * MS,
+    );
+    expect(value(simulation, 'lostWrites')).toBe(0);
+    simulation.runUntil(8 * S);
+    const lost = simulation
+      .measures()
+      .lostWrites.map(({ version }) => simulation.operation(version)!);
+    expect(lost.length).toBeGreaterThan(8);
+    expect(lost.every(({ finishedAt }) => finishedAt > 3 * S && finishedAt < 3520 * MS)).toBe(true);
+  });
+
+  test('makes two primaries in a partition, and the old one rolls back after it', () => {
+    const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
+    expect(leaders(simulation)).toEqual(['a', 'b']);
+    // The old primary's log is the longer one, but it is not the one that counts.
+    expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
+    simulation.runUntil(12 * S);
+    expect(leaders(simulation)).toEqual(['b']);
+    const { agree, convergedAt, violations } = simulation.measures();
+    expect(agree).toBe(true);
+    expect(convergedAt).toBeGreaterThan(8 * S);
+    expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['rollback']));
+    const paid = value(simulation, 'amount', { outcome: 'ok' })!;
+    expect(value(simulation, 'stored')).toBe(BALANCE - paid + value(simulation, 'lostWrites')!);
+  });
+
+  test('serves nobody until its delay is over', () => {
+    const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b', { delay: '3 s' })]);
+    expect(value(simulation, 'ok', { host: 'b', from: 3 * S, to: 6900 * MS })).toBe(0);
+    expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
+  });
+
+  test('yields to a later one, whose writes then count again', () => {
+    const simulation = played(ASYNC, [
+      cut(3 * S),
+      takeover(4 * S, 'b'),
+      takeover(6 * S, 'a'),
+      heal(8 * S),
+    ]);
+    expect(leaders(simulation)).toEqual(['a']);
+    expect(value(simulation, 'lostWrites', { host: 'a' })).toBe(0);
+    expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
+  });
+
+  test('by the leader drops a silent synchronous follower, and acknowledges the waiting writes', () => {
+    const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
+    const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
+    expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
+    expect(value(simulation, 'lostWrites')).toBe(0);
+    expect(simulation.measures().agree).toBe(true);
+  });
+
+  test('ends the guarantees of the mode, but not convergence', () => {
+    const invariants = ['linearizable', 'nothing-lost', 'converged'].map((name) => ({
+      name,
+      promisedIn: ['cp'],
+    }));
+    const promised = (timeline: object[]) => {
+      const simulation = played(ASYNC, timeline, 6 * S, { invariants });
+      return invariantsOf(simulation, simulation.measures(), null).map((one) => one.promised);
+    };
+    expect(promised([takeover(4 * S, 'b')])).toEqual([false, false, true]);
+    expect(promised([transfer(4 * S, 'b')])).toEqual([true, true, true]);
+  });
+});
+
+describe('a transfer', () => {
+  test.each([
+    ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
+    ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
+    ['to new voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
+  ])('%s loses and refuses nothing', (_, raft, more, voters) => {
+    const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
+    const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
+    expect(leaders(simulation)).toEqual(['b']);
+    simulation.runUntil(12 * S);
+    expect(simulation.deciders('main', 'x', ['a', 'b', 'c'])).toEqual([voters]);
+    expect(value(simulation, 'unanswered')).toBe(0);
+    expect(simulation.measures().verdict).toBe('ok');
+  });
+
+  test('to an unreachable replica is given up without a pause', () => {
+    const simulation = played(ASYNC, [cut(3 * S), transfer(3100 * MS, 'b'), heal(5 * S)]);
+    expect(leaders(simulation)).toEqual(['a']);
+    expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
+    expect(value(simulation, 'latency', { host: 'a', percentile: 100 })).toBeLessThan(20);
+  });
+
+  test('is refused if the replica leads already', () => {
+    const simulation = played(ASYNC, [], 2 * S);
+    expect(simulation.intervene(transfer(3 * S, 'a'))).toEqual({ kind: 'changes-nothing' });
+  });
+});
+
+describe('local reads at a learner that is cut off at 4 s', () => {
+  const reads = { host: 'b', operation: 'read' };
+  const local = (settings: object, more = {}) =>
+    played({ ...ASYNC, reads: 'local', ...settings }, [cut(4100 * MS)], 12 * S, more);
+
+  test('of any age state it', () => {
+    const simulation = local({ age: true });
+    expect(value(simulation, 'unanswered', reads)).toBe(0);
+    expect(value(simulation, 'age', { ...reads, from: 2 * S, to: 4 * S })).toBeLessThan(1250);
+    expect(value(simulation, 'age', reads)).toBeGreaterThan(6000);
+    expect(value(simulation, 'ageViolations')).toBe(0);
+  });
+
+  test.each([
+    ['refuse', 'too-old'],
+    ['forward', 'no-leader'],
+  ])('with a bound end when it is reached (%s)', (whenStale, reason) => {
+    const simulation = local({ maxAge: '3 s', whenStale });
+    expect(value(simulation, 'availability', { ...reads, from: 2 * S, to: 6700 * MS })).toBe(1);
+    const late = { ...reads, from: 7 * S };
+    expect(value(simulation, 'requests', { ...late, reason })).toBe(
+      value(simulation, 'requests', late),
+    );
+  });
+
+  test('are not used by a client with linearizable reads', () => {
+    const clients = sites({}, []).clients.map((client) => ({ ...client, linearizableReads: true }));
+    expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
+    expect(local({}, { clients }).measures().verdict).toBe('ok');
+  });
+});
