@@ -20,6 +20,7 @@ const VITEST = {
   'swarm-changes': {
     paths: ['test/swarm/touches.', 'test/swarm/switches.', 'test/swarm/members.'],
   },
+  'swarm-shipping': { paths: ['test/swarm/shipping.'] },
   'swarm-protocols': { paths: ['test/swarm/'] },
   engine: { paths: ['test/engine/'] },
   payments: { paths: ['test/engine/paytm/', 'test/engine/systems.'] },

@@ -78,3 +78,6 @@ export { fitsPolicy, hasPolicy } from './scenario/policies.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
 export type { HealthCheck, PolicyTimer, RuleInForce } from './protocol/policy/notes.ts';
 export { ruleOf } from './protocol/policy/policy.ts';
+export { branchOf } from './measure/branches.ts';
+export { lagOf, rivalPrimaries } from './measure/replication.ts';
+export type { ReplicationLag } from './measure/replication.ts';

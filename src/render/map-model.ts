@@ -23,6 +23,10 @@ export interface SignModel {
   readonly age?: string;
   /** A caption saying what or whose the value is, shown instead of `age`. */
   readonly note?: string;
+  /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
+  readonly status?: { readonly lines: readonly [string, string]; readonly room: string };
+  /** True if this is one of several primaries. */
+  readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
   /** Set, to the words for it, if the service that is looked at cannot reach this host. */

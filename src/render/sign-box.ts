@@ -53,13 +53,21 @@ export const signSize = (
   const cells = Math.max(4, flapCellCount(text.value));
   const lamps = ((text.lamps ?? 1) - 1) * LAMP_STEP;
   const line = text.aged ? ageLine(unit, presenter !== false) : 0;
+  const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
   const width = Math.max(
     textWidth(text.note ?? '', letterIn(line)) + 0.6 * unit,
+    textWidth(text.status ?? '', letterIn(status)) + 1.2 * unit,
     textWidth(name, m.name * unit) + m.nameAir * unit,
     cells * cell + ((kind === 'phone' ? 2.5 : 2.7) + lamps) * unit,
     m.least * unit,
   );
-  return { text, name, width: Math.ceil(width), height: (m.band + m.flap) * unit + line, cell };
+  return {
+    text,
+    name,
+    width: Math.ceil(width),
+    height: (m.band + m.flap) * unit + line + 2 * status,
+    cell,
+  };
 };
 
 export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: number): Rect => {

@@ -126,6 +126,53 @@ describe('a takeover', () => {
   });
 });
 
+describe('the measures of a failover', () => {
+  test('give the recovery point and time of a lost primary', () => {
+    const timeline = [
+      { kind: 'crash', at: 3500 * MS, host: 'a' },
+      takeover(5 * S, 'b', { delay: S }),
+    ];
+    const simulation = played(ASYNC, timeline);
+    // The last shipment left at 3 s, and service resumed at 6 s.
+    expect(value(simulation, 'recoveryPoint')! / 1000).toBeCloseTo(0.5, 0.7);
+    expect(value(simulation, 'longestOutage')! / 1000).toBeCloseTo(2.5, 0.7);
+    expect(value(simulation, 'splitBrainTime', { service: 'main' })).toBe(0);
+    const calm = played(ASYNC, []);
+    expect(value(calm, 'recoveryPoint')).toBe(0);
+    expect(value(calm, 'longestOutage')).toBeLessThan(40);
+  });
+
+  test('give the time with two primaries, as sampling the replicas does', () => {
+    const pause = [
+      { kind: 'pause', at: 5 * S, host: 'a' },
+      { kind: 'resume', at: 6 * S, host: 'a' },
+    ];
+    let simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), ...pause, heal(8 * S)], 0);
+    let sampled = 0;
+    for (let at = 10; at <= 9000; at += 10) {
+      simulation.runUntil(at * MS);
+      if (at === 7000) simulation = simulation.clone();
+      if (leaders(simulation).length > 1 && !simulation.replicas[0]!.paused) sampled += 10;
+    }
+    expect(sampled).toBeGreaterThan(3000);
+    expect(
+      Math.abs(value(simulation, 'splitBrainTime', { service: 'main' })! - sampled),
+    ).toBeLessThan(10);
+  });
+
+  test.each([100_000, 2])(
+    'give a follower’s lag, with a snapshot every %i entries',
+    (snapshotAfter) => {
+      const simulation = played({ ...ASYNC, snapshotAfter }, [cut(3500 * MS)], 7 * S);
+      const seen = simulation.held(1, 'x')!.data!;
+      const oldest = simulation.history.find(({ data }) => data === seen - 1)!;
+      expect(value(simulation, 'replicationLag', { service: 'main', host: 'b' })).toBe(
+        (7 * S - oldest.finishedAt) / MS,
+      );
+    },
+  );
+});
+
 describe('a transfer', () => {
   test.each([
     ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],

@@ -191,6 +191,7 @@ export class Measurer implements Observer {
       agree: agree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
+      ...(this.missed?.splitBrains && { splitBrains: this.missed.splitBrains }),
       ...this.crdtMeter?.measures(),
     };
   }
@@ -288,7 +289,7 @@ export class Measurer implements Observer {
   /** A paused replica counts as down until it resumes, but loses no state. */
   paused(now: Micros, slot: Slot): void {
     this.reach.forget();
-    this.missed?.paused(now, slot);
+    this.missed?.paused(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.crashed(now, slot);
     this.turnEpoch(before);
@@ -296,7 +297,7 @@ export class Measurer implements Observer {
 
   resumed(now: Micros, slot: Slot): void {
     this.reach.forget();
-    this.missed?.resumed(now, slot);
+    this.missed?.resumed(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.restarted(now, this.attached().replicas);
     this.turnEpoch(before);

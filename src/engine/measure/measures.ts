@@ -4,6 +4,7 @@ import type { HostPair } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { CrdtMeasures } from './crdt-consistency.ts';
+import type { SplitBrains } from './split-brain.ts';
 
 export type CauseKind =
   'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'rollback' | 'bug';
@@ -200,6 +201,8 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
+  /** The time with several primaries. Absent until a replica has taken over. */
+  readonly splitBrains?: SplitBrains;
   /** Each operation's `MARK` bits, by position in the history. */
   readonly marks: Uint8Array;
   readonly samples: MeterSamples;

@@ -22,6 +22,8 @@ import { Causes } from './causes.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, ViolationCause } from './measures.ts';
 import { hasForked, rolledBack } from './rollbacks.ts';
+import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
+import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -42,6 +44,8 @@ export class MissedWrites {
   private arriving: Flight | null = null;
   /** By service: the time of its last switch of protocol. */
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
+  /** Null until a replica has taken over. */
+  splitBrains: SplitBrains | null = null;
 
   constructor(world: World) {
     this.world = world;
@@ -55,6 +59,7 @@ export class MissedWrites {
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
     copy.arriving = this.arriving;
+    copy.splitBrains = this.splitBrains;
     copy.switchedOver = this.switchedOver;
     return copy;
   }
@@ -177,6 +182,8 @@ export class MissedWrites {
 
   noted(now: Micros, slot: Slot, note: VersionNote, watched: LiveRunState): void {
     const { kind } = note;
+    if (kind === 'took-over') this.splitBrains ??= {};
+    if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     if (kind === 'local-read') this.causes.localReads.answered(note.id as OperationId, slot, now);
     // A hinted handoff is reported only after the step that deleted its hints, so recheck now whether their writes
@@ -194,6 +201,7 @@ export class MissedWrites {
 
   crashed(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.causes.crashed(slot, now);
+    this.countPrimaries(now, watched);
     this.lostWrites.crashed(slot, watched.history);
     this.settle(now, watched);
   }
@@ -208,6 +216,7 @@ export class MissedWrites {
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);
+    this.countPrimaries(now, watched);
     this.lostWrites.switched(now, service, agreesBy, watched);
     this.settle(now, watched);
   }
@@ -221,12 +230,18 @@ export class MissedWrites {
     this.causes.pairChanged(now, fault, pair, on);
   }
 
-  paused(now: Micros, slot: Slot): void {
+  paused(now: Micros, slot: Slot, watched: LiveRunState): void {
+    this.countPrimaries(now, watched);
     this.causes.paused(slot, now);
   }
 
-  resumed(now: Micros, slot: Slot): void {
+  resumed(now: Micros, slot: Slot, watched: LiveRunState): void {
+    this.countPrimaries(now, watched);
     this.causes.resumed(slot, now);
+  }
+
+  private countPrimaries(now: Micros, watched: LiveRunState): void {
+    this.splitBrains &&= reviewed(this.splitBrains, now, this.world, watched);
   }
 
   private mayMiss(service: number): boolean {

@@ -14,6 +14,7 @@ import { kindsAmong } from '../scenario/kinds.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { debited } from './debits.ts';
+import { FAILOVER_MEASURES } from './failover.ts';
 import { partitionTime } from './minority.ts';
 import { changesByReplica, countOscillations, countVerdicts, decided } from './policy-verdicts.ts';
 import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
@@ -125,6 +126,8 @@ function posted(run: Simulation, filter: Filter): Operations {
 export const OBSERVED: readonly Measure[] = [
   'violations',
   'lostWrites',
+  'recoveryPoint',
+  'splitBrainTime',
   'violatingAnswers',
   'lostMerges',
   'readable',
@@ -138,6 +141,7 @@ export const OBSERVED: readonly Measure[] = [
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
 } = {
+  ...FAILOVER_MEASURES,
   requests: (run, filter) => counted(finished(run, filter)),
   ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
   unanswered: (run, filter) => counted(finished(run, filter).filter((one) => !isServed(one))),

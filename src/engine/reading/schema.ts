@@ -105,6 +105,8 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
     containing: optional(listSchema(shortTextSchema, LIMITS.keys, 1)),
   },
   lostMerges: { service: word },
+  splitBrainTime: { service: word },
+  replicationLag: { service: word, host: names },
   largestSide: { service: word },
   readable: oneKey,
   displayed: { ...oneKey, host: id },

@@ -80,6 +80,8 @@ export const OPERATION_MEASURES = [
   'pending',
   'posted',
   'resolutionTime',
+  'recoveryPoint',
+  'longestOutage',
   'repeatedDebits',
 ] as const;
 
@@ -99,6 +101,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   valueAge: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
   lostMerges: { readonly service: string };
+  splitBrainTime: { readonly service: string };
+  replicationLag: { readonly service: string; readonly host?: Names };
   largestSide: { readonly service: string };
   readable: ScenarioFocus;
   displayed: ScenarioFocus & { readonly host: string };

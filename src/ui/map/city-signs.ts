@@ -52,6 +52,10 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   // site and differ for only a millisecond.
   const { value, note, isNegative, cutOff } =
     copies.find((replica) => replica.lamp !== 'crashed') ?? copies[0]!;
+  const { status, isRival } =
+    copies.find(({ leader }) => leader) ??
+    copies.find((replica) => replica.status && replica.lamp !== 'crashed') ??
+    copies[0]!;
   const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);
   return {
     host: place,
@@ -59,6 +63,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     shortName: shortPlaceName(words, place),
     ...shown,
     ...(note !== undefined && { note }),
+    ...(status && { status }),
+    ...(isRival && { isRival }),
     ...(cutOff && { cutOff }),
     ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',

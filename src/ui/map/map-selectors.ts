@@ -27,12 +27,13 @@ export const useLayout = (
   overlays: readonly Rect[] = [],
 ): MapLayout => {
   const key = JSON.stringify(
-    signs.map(({ host, name, shortName, value, room, copies, age, note, tagRoom }) => ({
+    signs.map(({ host, name, shortName, value, room, copies, age, note, tagRoom, status }) => ({
       host,
       name,
       shortName,
       value: (room ?? value).replace(/\d/g, '0'),
       tag: tagRoom,
+      status: status?.room,
       lamps: copies?.length ?? 1,
       ...((age ?? note) !== undefined && { aged: true, note }),
     })),

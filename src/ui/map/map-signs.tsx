@@ -191,11 +191,13 @@ export function SignBoard({
     ? `V${bottom - fold}L${right - fold} ${bottom}`
     : `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
-  const middle = (band + bottom - line) / 2;
-  const lampY = sign.stale && line === 0 ? band + (bottom - band) * 0.4 : middle;
+  const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
+  const valueEnd = bottom - 2 * statusLine;
+  const middle = (band + valueEnd - line) / 2;
+  const lampY = sign.stale && line + statusLine === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
     // The enclosing button's accessible name has the same content in full.
-    <g aria-hidden="true" data-cut-off={sign.cutOff && ''}>
+    <g aria-hidden="true" data-cut-off={sign.cutOff && ''} data-rival={sign.isRival}>
       <rect
         className="map-board-casing"
         x={x - 0.1 * unit}
@@ -237,12 +239,23 @@ export function SignBoard({
         <text
           className="map-flap-age"
           x={x + 0.42 * box.valueSize}
-          y={bottom - 0.45 * line}
+          y={valueEnd - 0.45 * line}
           fontSize={letterIn(line)}
         >
           {sign.age ?? sign.note}
         </text>
       )}
+      {sign.status?.lines.map((text, i) => (
+        <text
+          key={i}
+          className="map-flap-age"
+          x={x + 0.42 * box.valueSize}
+          y={valueEnd + (i + 0.6) * statusLine}
+          fontSize={letterIn(statusLine)}
+        >
+          {text}
+        </text>
+      ))}
       {lampsOf(sign).map((lamp, i, all) => (
         <StatusLamp
           key={i}
@@ -264,6 +277,7 @@ export function LeaderTag(props: {
   layout: Pick<MapLayout, 'room' | 'unit'>;
   box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
   text: string | undefined;
+  isRival?: boolean | undefined;
 }) {
   const { layout, box } = props;
   const { y, height: h } = box.flag;
@@ -274,7 +288,7 @@ export function LeaderTag(props: {
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
-    <g className="map-flag" data-leader={box.host} aria-hidden="true">
+    <g className="map-flag" data-leader={box.host} data-rival={props.isRival} aria-hidden="true">
       <rect x={x} y={y} width={width} height={h} rx={3} />
       <path
         d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
@@ -355,7 +369,17 @@ export function MapSigns({
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
-    return sign?.leader && <LeaderTag key={box.host} layout={layout} box={box} text={sign.leads} />;
+    return (
+      sign?.leader && (
+        <LeaderTag
+          key={box.host}
+          layout={layout}
+          box={box}
+          text={sign.leads}
+          isRival={sign.isRival}
+        />
+      )
+    );
   });
 }
 

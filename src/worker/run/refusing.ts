@@ -1,7 +1,7 @@
 /** Finds the replicas that must refuse requests because the live replicas on their side form no quorum, or by policy. */
 import type { Scenario, Simulation } from '../../engine/index.ts';
 import { ruleOf } from '../../engine/internal.ts';
-import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
+import { hasVoterMajority, enabledBugs, withLocalReads } from '../shared/groups.ts';
 import { focusOf } from '../shared/focus.ts';
 import type { Group, RunSummary } from '../shared/slice-types.ts';
 
@@ -26,7 +26,8 @@ export function refusingIn(
   for (const { hosts } of groups) {
     const live = settings.hosts.filter((host) => hosts.includes(host) && !silent.has(host));
     if (live.length === 0) continue;
-    const powers = simulation.powers(service, key, live);
+    const powers =
+      simulation.powers(service, key, live) ?? withLocalReads(simulation, focusOf(scenario), live);
     const decides =
       powers === null && hasVoterMajority(simulation.deciders(service, key, live), live);
     for (const [position, host] of live.entries()) {

@@ -1,4 +1,4 @@
-import { SECOND } from '../../engine/internal.ts';
+import { SECOND, branchOf } from '../../engine/internal.ts';
 import type {
   ClientId,
   ClientSettings,
@@ -18,6 +18,7 @@ import { shownPeriods } from '../shared/metrics.ts';
 import type { Phone, RunSummary } from '../shared/slice-types.ts';
 import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
+import { replicationOf } from './replication.ts';
 import { refusingIn } from './refusing.ts';
 
 function reportedValue(record: OperationRecord): Value | null {
@@ -97,11 +98,13 @@ function looksOf(
 
 function leaderOf(simulation: Simulation, { service }: Focus): string | null {
   const own = Object.keys(simulation.scenario.services).indexOf(service);
-  let best: { host: number; term: number } | null = null;
+  let best: { host: number; branch: number; term: number } | null = null;
   for (const replica of simulation.replicas) {
     const facts = simulation.facts(replica.slot);
     if (replica.service !== own || !replica.up || facts?.role !== 'leader') continue;
-    if (!best || facts.term > best.term) best = { host: replica.host, term: facts.term };
+    const branch = branchOf(replica);
+    if (!best || (branch - best.branch || facts.term - best.term) > 0)
+      best = { host: replica.host, branch, term: facts.term };
   }
   return best ? (simulation.scenario.hosts[best.host]?.id ?? null) : null;
 }
@@ -229,6 +232,7 @@ export function takeSlice(
     cutSince: cutSinceOf(run, simulation),
     signs: signsOf(simulation, focus),
     ...looksOf(simulation, focus),
+    ...replicationOf(simulation, focus),
     keepers: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),

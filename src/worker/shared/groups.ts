@@ -177,14 +177,31 @@ interface Known {
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** The side's abilities, less those of replicas that refuse because their data is past the staleness bound. */
-function withinStalenessBound(
+/** What each of these running hosts can do under Raft with local reads, which need no majority. Otherwise null. */
+export function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
   hosts: readonly string[],
 ): readonly ReadWriteAbility[] | null {
+  if (settings.raft?.reads !== 'local') return null;
+  const write = hasVoterMajority(simulation.deciders(service, key, hosts), hosts);
+  const index = Object.keys(simulation.scenario.services).indexOf(service);
+  const statuses = simulation.looks(service, key);
+  return simulation.replicas
+    .filter((one) => one.service === index && one.up && hosts.includes(settings.hosts[one.id]!))
+    .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
+}
+
+/** The side's abilities, less those of replicas that refuse because their data is past the staleness bound. */
+function withinStalenessBound(
+  simulation: Simulation,
+  focus: Focus,
+  hosts: readonly string[],
+): readonly ReadWriteAbility[] | null {
+  const { service, key, settings } = focus;
   const powers = simulation.powers(service, key, hosts);
-  if (!powers || settings.dynamo?.darkAfter === undefined) return powers;
+  if (!powers) return withLocalReads(simulation, focus, hosts);
+  if (settings.dynamo?.darkAfter === undefined) return powers;
   const { scenario, replicas } = simulation;
   const index = Object.keys(scenario.services).indexOf(service);
   const statuses = simulation.looks(service, key);

@@ -1,3 +1,4 @@
+import type { ReplicationLag } from '../../engine/internal.ts';
 import type { StoredValueKind } from './focus.ts';
 import type {
   DisplayValue,
@@ -127,6 +128,8 @@ export interface RunSummary extends Holdings {
    * if the map shows stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
+  /** By host. Undefined unless the service has learners or has been taken over. */
+  readonly replication?: Readonly<Record<string, ReplicationRole>>;
   /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
@@ -151,6 +154,12 @@ export interface RunSummary extends Holdings {
     readonly need: number;
   } | null;
 }
+
+/** `primaries` is above 1 in a split brain. `lag` is null while the follower's log has no running primary. */
+export type ReplicationRole =
+  | { readonly role: 'down' }
+  | { readonly role: 'primary'; readonly primaries: number }
+  | { readonly role: 'follower'; readonly lag: ReplicationLag | null };
 
 /** The event log up to the playhead, oldest line first. Sent only while its panel is open. */
 export interface Feed {

@@ -16,7 +16,9 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  if (context.config.reads === 'follower' && origin !== state.self) {
+  // A learner with a pace would have to wait for its next shipment.
+  const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
+  if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).
     context.out.send(origin, { kind: 'read-index', id, index: state.lastApplied });
     return;

@@ -134,6 +134,19 @@ export const en = {
     wholeMap: 'Whole map',
     leader: 'leader',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
+    /** The two status lines of a replica in a service with learners. */
+    replication: {
+      primary: 'primary',
+      takesWrites: 'takes the writes',
+      splitBrain: 'SPLIT BRAIN',
+      primaries: (p: { n: number }) => `${p.n} primaries at once`,
+      follower: 'follower',
+      noPrimary: 'has no primary',
+      lag: (p: { seconds: string }) => `follower, lag ${p.seconds} s`,
+      behind: (p: { n: number }) => `${plural(p.n, 'entry', 'entries')} behind`,
+      upToDate: 'up to date',
+      down: 'down',
+    },
     ofCopies: (p: { copies: number; of: number }) => `${p.copies} of ${p.of} replicas`,
     /** Used when only some replicas are voters. */
     ofVotes: (p: { have: number; of: number }) => `${p.have} of ${p.of} votes`,

@@ -27,6 +27,7 @@ import type { SignedAtlas } from '../../map/use-atlas.ts';
 import { sideName } from '../../text/sides.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';
+import { withReplication } from './replication-signs.ts';
 
 export type MapState = Pick<
   State,
@@ -56,7 +57,11 @@ export function mapModel(
 ): MapModel {
   // Omit value labels until their values are known, so that they appear without a flip animation.
   const visibleSigns =
-    state.replaying === 'blank' ? [] : signs(words, state, replicas, short, far).map(byKind);
+    state.replaying === 'blank'
+      ? []
+      : signs(words, state, replicas, short, far).map((sign) =>
+          withReplication(words, byKind(sign), state.slice.replication?.[sign.host]),
+        );
   return {
     signs: gather?.(words, visibleSigns) ?? visibleSigns,
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),

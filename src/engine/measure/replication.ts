@@ -1,0 +1,52 @@
+/** Who is primary or follower of a log, and how far each follower lags. */
+import type { OperationRecord } from '../history/history.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { parentOperation } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
+import { branchOf } from './branches.ts';
+
+export interface ReplicationLag {
+  /** Committed entries that the follower has not applied. */
+  readonly entries: number;
+  /** Time since the oldest of these writes was acknowledged. */
+  readonly time: Micros;
+}
+
+interface Observed {
+  readonly now: Micros;
+  operation(id: OperationId): OperationRecord | undefined;
+}
+
+const leads = ({ state, protocol }: ReplicaView): boolean =>
+  state !== undefined && protocol.facts(state).role === 'leader';
+
+/**
+ * The leaders of a service that run on different branches of its log; empty unless there are several. Two leaders on
+ * one branch are no split brain, since only one of them can commit.
+ */
+export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
+  const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);
+  return new Set(leaders.map(branchOf)).size > 1 ? leaders : [];
+}
+
+/** A replica's lag behind the leader of its branch, reachable or not. Null if it is down, or the branch has none. */
+export function lagOf(
+  replica: ReplicaView,
+  replicas: readonly ReplicaView[],
+  run: Observed,
+): ReplicationLag | null {
+  const commitOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).commitIndex;
+  const [primary] = replicas
+    .filter((other) => leads(other) && branchOf(other) === branchOf(replica))
+    .toSorted((a, b) => commitOf(b) - commitOf(a));
+  if (!replica.state || !primary?.protocol.branches) return null;
+  const { lastApplied } = replica.protocol.facts(replica.state);
+  const entries = Math.max(0, commitOf(primary) - lastApplied);
+  const missing = primary.protocol.branches.operations(primary, lastApplied + 1).slice(0, entries);
+  const oldest = run.operation(parentOperation(missing.find((id) => id > 0) ?? 0));
+  if (!oldest?.outcome) return { entries, time: 0 };
+  return {
+    entries,
+    time: run.now - (oldest.outcome === 'unknown' ? oldest.invokedAt : oldest.finishedAt),
+  };
+}

@@ -1,0 +1,33 @@
+/** Adds up, for each service, the time during which it has had several primaries. */
+import type { Micros } from '../model.ts';
+import { rivalPrimaries } from './replication.ts';
+import type { LiveRunState, World } from './world.ts';
+
+/** By service name: the length of the past periods, and the start of the present one. */
+export type SplitBrains = Readonly<
+  Record<string, { readonly past: Micros; readonly since: Micros | null }>
+>;
+
+/** The kinds of event after which the number of primaries may have changed. */
+export const PRIMARY_NOTES: ReadonlySet<string> = new Set([
+  'became-leader',
+  'stepped-down',
+  'took-over',
+]);
+
+export function reviewed(
+  known: SplitBrains,
+  now: Micros,
+  { services }: World,
+  { replicas }: LiveRunState,
+): SplitBrains {
+  return services.reduce((all, { name, slots }) => {
+    const { past, since } = Object.hasOwn(all, name) ? all[name]! : { past: 0, since: null };
+    const isSplit = rivalPrimaries(slots.map((slot) => replicas[slot]!)).length > 0;
+    if (isSplit === (since !== null)) return all;
+    return {
+      ...all,
+      [name]: since === null ? { past, since: now } : { past: past + now - since, since: null },
+    };
+  }, known);
+}

@@ -1,0 +1,48 @@
+/** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
+import { isServed } from '../measure/availability.ts';
+import { lagOf } from '../measure/replication.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { runningReplicas } from './replica-view.ts';
+import { matches, selectOperations } from './select.ts';
+import type { Filter, Parameters, Result } from './types.ts';
+
+export const FAILOVER_MEASURES = {
+  recoveryPoint(run: Simulation, filter: Filter): Result {
+    const ids = new Set(run.measures().lostWrites.map(({ version }) => version));
+    const lost = selectOperations(run, filter).filter(({ id }) => ids.has(id));
+    const first = lost.reduce((at, { invokedAt }) => Math.min(at, invokedAt), Infinity);
+    const last = lost.reduce((at, { finishedAt }) => Math.max(at, finishedAt), 0);
+    return { value: Math.max(0, last - first) / 1000, operations: lost.map(({ id }) => id) };
+  },
+
+  longestOutage(run: Simulation, filter: Filter): Result {
+    const ends = selectOperations(run, filter)
+      .map((one) => ({ one, at: one.outcome === null ? run.now : one.finishedAt }))
+      .sort((a, b) => a.at - b.at);
+    let [answeredAt, since, from] = [0, Infinity, 0];
+    let longest = { time: 0, from: 0, to: 0 };
+    for (const [index, { one, at }] of ends.entries()) {
+      since = Math.min(since, Math.max(answeredAt, one.invokedAt));
+      if (at - since > longest.time) longest = { time: at - since, from, to: index + 1 };
+      if (isServed(one)) [answeredAt, since, from] = [at, Infinity, index + 1];
+    }
+    const operations = ends.slice(longest.from, longest.to).map(({ one }) => one.id);
+    return { value: ends.length === 0 ? null : longest.time / 1000, operations };
+  },
+
+  splitBrainTime(run: Simulation, { service }: Parameters['splitBrainTime']): Result {
+    const found = Object.entries(run.measures().splitBrains ?? {}).find(([id]) => id === service);
+    const { past, since } = found?.[1] ?? { past: 0, since: null };
+    return { value: (past + run.now - (since ?? run.now)) / 1000, operations: [] };
+  },
+
+  replicationLag(run: Simulation, { service, host }: Parameters['replicationLag']): Result {
+    const running = runningReplicas(run, service);
+    const all = running.map(({ replica }) => replica);
+    const lags = running.flatMap(
+      (one) => (matches(host, one.host) && lagOf(one.replica, all, run)) || [],
+    );
+    const value = lags.length === 0 ? null : Math.max(...lags.map(({ time }) => time)) / 1000;
+    return { value, operations: [] };
+  },
+};

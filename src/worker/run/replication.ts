@@ -1,0 +1,33 @@
+import type { Simulation } from '../../engine/index.ts';
+import { branchOf, lagOf, rivalPrimaries } from '../../engine/internal.ts';
+import type { Focus } from '../shared/focus.ts';
+import type { ReplicationRole, RunSummary } from '../shared/slice-types.ts';
+
+/** The map shows a lag in tenths of a second. */
+const LAG_STEP = 100_000;
+
+/** Each host's role and lag, if the service on screen has a leader and learners, or has been taken over. */
+export function replicationOf(
+  simulation: Simulation,
+  { service, key, settings }: Focus,
+): Pick<RunSummary, 'replication'> {
+  const index = Object.keys(simulation.scenario.services).indexOf(service);
+  const replicas = simulation.replicas.filter((replica) => replica.service === index);
+  if (!replicas.every(({ protocol }) => protocol.branches && protocol.wanted)) return {};
+  const voters = settings.raft?.members ?? simulation.deciders(service, key, settings.hosts).flat();
+  const hasLearners = settings.hosts.some((host) => !voters.includes(host));
+  if (!hasLearners && !replicas.some((replica) => branchOf(replica) > 0)) return {};
+  const rivals = rivalPrimaries(replicas);
+  const roles = replicas.map((replica): [string, ReplicationRole] => {
+    const host = settings.hosts[replica.id]!;
+    if (!replica.state) return [host, { role: 'down' }];
+    if (simulation.facts(replica.slot)?.role === 'leader')
+      return [host, { role: 'primary', primaries: rivals.includes(replica) ? rivals.length : 1 }];
+    const lag = lagOf(replica, replicas, simulation);
+    return [
+      host,
+      { role: 'follower', lag: lag && { ...lag, time: lag.time - (lag.time % LAG_STEP) } },
+    ];
+  });
+  return { replication: Object.fromEntries(roles) };
+}

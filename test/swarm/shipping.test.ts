@@ -1,0 +1,330 @@
+/** Takeovers, transfers and local reads under random faults. Each check has its own count, and a planted bug. */
+import { describe, expect, test } from 'vitest';
+import { ledgerOf } from '../../src/engine/datatypes/ledger/record.ts';
+import { evaluate } from '../../src/engine/reading/evaluate.ts';
+import { createSimulation } from '../../src/engine/scenario/create.ts';
+import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { Dice } from '../../src/engine/swarm/dice.ts';
+import { END, REPAIRED_AT, drawRun } from '../../src/engine/swarm/draw.ts';
+import type { SwarmRun } from '../../src/engine/swarm/draw.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
+import type { Profile } from '../../src/engine/swarm/profile.ts';
+import { applicableProperties } from '../../src/engine/swarm/properties.ts';
+import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invariants.ts';
+
+const PROVE = Boolean(process.env['PROVE']);
+const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
+/** Planted bugs and counter-runs must show within these. */
+const FEW = SEEDS.slice(0, 12);
+const TIMEOUT = PROVE ? 900_000 : 60_000;
+const MS = 1000;
+const S = 1000 * MS;
+const RAFT: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
+
+/** Changes the inputs of every replica, to plant a bug. */
+type Tamper = (input: any) => any;
+
+function plant({ replicas }: Simulation, tamper?: Tamper): void {
+  const { protocol } = replicas[0]!;
+  const step = protocol.step.bind(protocol);
+  if (tamper) protocol.step = (state, input, ...rest) => step(state, tamper(input), ...rest);
+}
+
+function played(run: SwarmRun, tamper?: Tamper): Simulation {
+  const simulation = createSimulation(run, { chronicle: false });
+  plant(simulation, tamper);
+  simulation.runUntil(END);
+  return simulation;
+}
+
+function withTimeline(run: SwarmRun, added: readonly object[]): SwarmRun {
+  const timeline = [...run.scenario.timeline, ...added].toSorted((a, b) => a.at - b.at);
+  return { ...run, scenario: { ...run.scenario, timeline } };
+}
+
+/** A random run in which some hosts are learners, most of them with a pace. */
+function withLearners(seed: number, dice: Dice, profile: Partial<Profile>): SwarmRun {
+  const run = drawRun(seed, { ...RAFT, ...profile });
+  const { hosts, raft } = run.scenario.services['main']!;
+  raft!.members = hosts.slice(0, dice.between(1, hosts.length));
+  raft!.shipEvery = Object.fromEntries(
+    hosts.map((host) => [host, dice.oneOf([0, 300 * MS, S, 3 * S])]),
+  );
+  return run;
+}
+
+function report(name: string, totals: object): void {
+  if (PROVE) console.log(`${name}, ${SEEDS.length} schedules: ${JSON.stringify(totals)}`);
+}
+
+describe('with takeovers', () => {
+  function drawn(seed: number): SwarmRun {
+    const dice = new Dice(seed, 20);
+    const run = withLearners(seed, dice, { transfers: dice.oneOf([0, 5 * S]) });
+    const service = run.scenario.services['main']!;
+    // A ledger lists every payment that it has booked, so the final books name those that are missing.
+    service.keys = Object.fromEntries(
+      Object.keys(service.initial).map((key) => [key, { kind: 'ledger' }]),
+    );
+    const takeovers = Array.from({ length: dice.between(1, 4) }, () => ({
+      kind: 'takeover',
+      at: dice.between(2 * S, REPAIRED_AT + S),
+      service: 'main',
+      host: dice.oneOf(service.hosts),
+      ...(dice.chance(40) && { hosts: dice.some(service.hosts) }),
+      ...(dice.chance(30) && { delay: dice.between(1, 3 * S) }),
+    }));
+    return withTimeline(run, takeovers);
+  }
+
+  /** Counted from the history and one replica's ledgers, without any measure. */
+  function missing({ history, replicas }: Simulation): number[] {
+    const { protocol, state } = replicas[0]!;
+    const booked = new Set(
+      protocol.versions(state!).flatMap(({ value }) => ledgerOf(value).entries.map(({ id }) => id)),
+    );
+    return history
+      .filter(({ id, op, outcome }) => op.f === 'update' && outcome === 'ok' && !booked.has(id))
+      .map(({ id }) => id);
+  }
+  const lost = (simulation: Simulation) =>
+    evaluate({ measure: 'lostWrites' }, simulation).operations;
+  const isAlike = ({ replicas }: Simulation): boolean =>
+    new Set(replicas.map(({ protocol, state }) => JSON.stringify(protocol.versions(state!))))
+      .size === 1;
+
+  test(
+    'the lost writes are the confirmed payments missing from the final books, and replicas converge',
+    () => {
+      const totals = { lost: 0, runsWithLoss: 0, ofThoseBehindSnapshot: 0, splitBrains: 0 };
+      for (const seed of SEEDS) {
+        const run = drawn(seed);
+        const simulation = played(run);
+        const gone = missing(simulation);
+        const { convergedAt, violations, splitBrains = {} } = simulation.measures();
+        expect(lost(simulation), `seed ${seed}`).toEqual(gone);
+        expect(
+          evaluate({ measure: 'discrepancies', kind: 'lost' }, simulation).value,
+          `seed ${seed}`,
+        ).toBe(gone.length);
+        expect(isAlike(simulation) && convergedAt !== null, `seed ${seed}`).toBe(true);
+        expect(
+          violations.filter(({ cause }) => cause.kind === 'bug'),
+          `seed ${seed}`,
+        ).toEqual([]);
+        totals.lost += gone.length;
+        totals.runsWithLoss += Number(gone.length > 0);
+        totals.ofThoseBehindSnapshot += Number(
+          gone.length > 0 && run.scenario.services['main']!.raft!.snapshotAfter! <= 8,
+        );
+        totals.splitBrains += Object.keys(splitBrains).length;
+      }
+      report('takeovers', totals);
+      expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
+    },
+    TIMEOUT,
+  );
+
+  const inSnapshot =
+    (change: (snapshot: any) => object): Tamper =>
+    (input) =>
+      input.message?.snapshot
+        ? { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } }
+        : input;
+
+  test(
+    'the count finds snapshots that forget which operations they contain',
+    () => {
+      const forgets = inSnapshot((snapshot) => ({ ...snapshot, operations: [] }));
+      const isWrong = (simulation: Simulation) =>
+        lost(simulation).length !== missing(simulation).length;
+      expect(FEW.some((seed) => isWrong(played(drawn(seed), forgets)))).toBe(true);
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'the comparison finds an old primary that does not roll back',
+    () => {
+      const ignoresEpochs: Tamper = (input) =>
+        input.message?.epoch ? { kind: 'returned', now: input.now } : input;
+      expect(FEW.some((seed) => !isAlike(played(drawn(seed), ignoresEpochs)))).toBe(true);
+    },
+    TIMEOUT,
+  );
+
+  test('Raft’s invariants are not asked for, but they are with transfers', () => {
+    expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
+    const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
+    expect(promises.map(({ name }) => name)).toContain('leader-completeness');
+  });
+});
+
+describe('with transfers and no takeover', () => {
+  function check(seed: number, tamper?: Tamper) {
+    const dice = new Dice(seed, 21);
+    const profile = { transfers: dice.oneOf([S / 4, S, 3 * S]), stops: null };
+    const run =
+      seed % 2 === 0 ? drawRun(seed, { ...RAFT, ...profile }) : withLearners(seed, dice, profile);
+    const invariants = new RaftInvariants();
+    let handovers = 0;
+    const counter = {
+      noted: (_at, _slot, { why }) => void (handovers += Number(why === 'transfer')),
+    };
+    const simulation = createSimulation(run, {
+      chronicle: false,
+      observers: (replicas) => [observeRaft(invariants, replicas), counter],
+    });
+    plant(simulation, tamper);
+    simulation.runUntil(END);
+    const { promises, knobs } = applicableProperties(run.scenario);
+    const broken = promises.filter(({ kept }) => !kept({ simulation, invariants }, knobs));
+    return { broken: broken.map(({ name }) => name), handovers };
+  }
+
+  test(
+    'every property of Raft holds',
+    () => {
+      let handovers = 0;
+      for (const seed of SEEDS) {
+        const found = check(seed);
+        expect(found.broken, `seed ${seed}`).toEqual([]);
+        handovers += found.handovers;
+      }
+      report('transfers', { handovers });
+      expect(handovers).toBeGreaterThan(3 * SEEDS.length);
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'the invariants find a target that takes office without an election',
+    () => {
+      const usurps: Tamper = (input) =>
+        input.kind === 'transfer'
+          ? { ...input, kind: 'takeover', members: [input.to], delay: 0 }
+          : input;
+      expect(FEW.some((seed) => check(seed, usurps).broken.includes('election-safety'))).toBe(true);
+    },
+    TIMEOUT,
+  );
+});
+
+describe('with local reads, judged by the history alone', () => {
+  /** Clocks are skewed at random but keep their rate, and clients move between replicas. */
+  function drawn(seed: number, settings: object): SwarmRun {
+    const dice = new Dice(seed, 22);
+    const run = withLearners(seed, dice, {
+      transfers: dice.oneOf([0, 5 * S]),
+      gap: 250 * MS,
+      raft: { reads: 'local', whenStale: dice.oneOf(['forward', 'refuse']), ...settings },
+    });
+    const { hosts, clients } = run.scenario;
+    for (const host of hosts) delete host.clockDrift;
+    const moves = Array.from({ length: 60 }, () => ({
+      kind: 'move',
+      at: dice.between(S, REPAIRED_AT),
+      client: dice.oneOf(clients).id,
+      host: dice.oneOf(hosts).id,
+    }));
+    return withTimeline(run, moves);
+  }
+
+  // Payments only lower a balance, so a read that returns more than a payment left has missed that payment.
+  const acknowledged = ({ history }: Simulation) =>
+    history.filter(({ outcome }) => outcome === 'ok');
+
+  /** Reads that missed a payment acknowledged earlier than the bound, or the age that they state, allows. */
+  function tooOld(simulation: Simulation, bound: number): number {
+    const all = acknowledged(simulation);
+    const payments = all.filter(({ op }) => op.f === 'update');
+    return all.filter(({ op, seen, invokedAt, reply }) => {
+      const since = invokedAt - Math.min(bound, reply!.age ?? Infinity);
+      return (
+        op.f === 'read' &&
+        payments.some(
+          (paid) => paid.op.key === op.key && paid.finishedAt < since && paid.data! < seen!.data!,
+        )
+      );
+    }).length;
+  }
+
+  /** Reads that returned an older balance than their client had written or read. */
+  function wentBack(simulation: Simulation): number {
+    const lowest = new Map<string, number>();
+    return acknowledged(simulation).filter(({ client, op, data, seen }) => {
+      const [name, balance] = [`${client} ${op.key}`, data ?? seen!.data!];
+      const before = lowest.get(name) ?? Infinity;
+      lowest.set(name, Math.min(before, balance));
+      return balance > before;
+    }).length;
+  }
+
+  const boundOf = (seed: number): number => [500 * MS, 2 * S, 5 * S][seed % 3]!;
+  /** Every fourth run has no bound, and only states ages. */
+  const settingsOf = (seed: number) => ({
+    session: seed % 5 > 0,
+    ...(seed % 4 === 0 ? { age: true } : { maxAge: boundOf(seed) }),
+  });
+
+  test(
+    'no read is older than its bound or stated age, and sessions never go back',
+    () => {
+      const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
+      for (const seed of SEEDS) {
+        const settings = settingsOf(seed);
+        const simulation = played(drawn(seed, settings));
+        expect(tooOld(simulation, settings.maxAge ?? Infinity), `seed ${seed}`).toBe(0);
+        if (settings.session) expect(wentBack(simulation), `seed ${seed}`).toBe(0);
+        else totals.withoutSessionWentBack += wentBack(simulation);
+        totals.reads += acknowledged(simulation).filter(({ op }) => op.f === 'read').length;
+        totals.staleReads += simulation.measures().staleReads;
+      }
+      report('local reads', totals);
+      expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'a clock at half speed breaks the bound, and the measure sees it too',
+    () => {
+      const breaks = (seed: number): boolean => {
+        const run = drawn(seed, { maxAge: S });
+        run.scenario.hosts.at(-1)!.clockDrift = -500_000;
+        const simulation = played(run);
+        return (
+          tooOld(simulation, S) > 0 && evaluate({ measure: 'ageViolations' }, simulation).value! > 0
+        );
+      };
+      expect(FEW.some(breaks)).toBe(true);
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'the count finds a follower that takes every heartbeat for proof of freshness',
+    () => {
+      const trusts: Tamper = (input) =>
+        input.message?.kind === 'append-entries'
+          ? { ...input, message: { ...input.message, mark: { time: input.steady, index: 0 } } }
+          : input;
+      expect(FEW.some((seed) => tooOld(played(drawn(seed, { maxAge: S }), trusts), S) > 0)).toBe(
+        true,
+      );
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'the count finds a replica that ignores the session',
+    () => {
+      const ignores: Tamper = (input) =>
+        input.request ? { ...input, request: { ...input.request, after: undefined } } : input;
+      expect(
+        FEW.some((seed) => wentBack(played(drawn(seed, { session: true }), ignores)) > 0),
+      ).toBe(true);
+    },
+    TIMEOUT,
+  );
+});
