@@ -1,6 +1,7 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
+export type { FlowTable } from './datatypes/flow/table.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
 export { casesOf } from './reading/cases.ts';
 export type { Case, CaseGroup } from './reading/cases.ts';

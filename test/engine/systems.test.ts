@@ -26,6 +26,8 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],
+  flipkart: ['sale', 'sale-stock-ap', 'crash', 'catalogue', 'cart-cart-lww'],
+  microservices: ['kitchen-off-dual-write', 'pay-off', 'slow-points-no-key'],
   'cassandra-india': [
     'delhi-off-serial',
     'two-racks-local-quorum',

@@ -224,3 +224,29 @@ it('shows how much each city has contributed to a merged wallet', async () => {
   await tag(/^Mumbai: .*below zero$/);
   await screen.findByRole('button', { name: /^Mumbai.*-₹50, Divya \+ Kabir/ }, SOON);
 });
+
+it('draws a saga’s whole plan, and a compensation that was lost under its step', async () => {
+  const house = await open('microservices');
+  const { actions } = house.theatre.app;
+  actions.tune([{ path: 'strategy', value: 'refund-once' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
+  house.until(({ replaying }) => replaying === null);
+  await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'), SOON);
+  actions.pay('kabir', 200);
+  house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
+  actions.cut(['pay-line']);
+  house.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
+  expect(calls()).toEqual([
+    'save Orders rolled back',
+    'charge Payment done',
+    'cook Kitchen declined',
+    'refund Payment lost, no retry',
+    'cancel Orders done',
+    'reward Points not reached',
+  ]);
+  const columns = within(trail())
+    .getAllByRole('listitem')
+    .map(({ style }) => style.gridColumn);
+  expect(columns).toEqual(['1', '2', '3', '2', '1', '4']);
+  expect(phone('Kabir')).toHaveTextContent('Ordered');
+});

@@ -67,6 +67,7 @@ export interface KindOptions {
   readonly join?: string;
   readonly limit?: number | 'share';
   readonly every?: Micros;
+  readonly idempotent?: boolean;
   readonly flow?: FlowTable;
 }
 
@@ -98,6 +99,8 @@ export interface Call {
   readonly stage: string;
   /** Backoff between attempts; the last pause repeats. */
   readonly pauses: readonly Micros[];
+  /** Time before the stage's first attempt. */
+  readonly delay?: Micros;
   /** Do not try the nearest replica first, because it has not been answering. */
   readonly elsewhere?: boolean;
   /** Timeout after which the calling key is told that the call went unanswered. */
@@ -110,7 +113,8 @@ export const stepId = (payment: OperationId, step: number): OperationId =>
 
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
 
-export type ChangeResult = 'ok' | 'insufficient' | 'returned' | 'overload' | 'partition-limit';
+export type ChangeResult =
+  'ok' | 'insufficient' | 'returned' | 'overload' | 'partition-limit' | 'timed-out';
 
 /** A limit that blocked a change. The request counts as failed, unlike one that is declined for insufficient funds. */
 export type Limited =
@@ -124,6 +128,8 @@ export type Returned = 'yes' | 'no' | 'silent';
 
 export interface Kind {
   readonly name: string;
+  /** What the key counts, if the scenario says so. An account or a ledger without a unit holds rupees. */
+  readonly unit?: string;
   /** Actions that clients may request; absent means pay and add. Append only: share links use the indices. */
   readonly acts?: readonly ActionSpec[];
   /**

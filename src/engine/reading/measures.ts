@@ -11,7 +11,8 @@ import { paymentAmountOf, reconcile, rupeesOf } from '../scenario/reconciliation
 import { convergedContent, booksIn } from '../scenario/balances.ts';
 import { invariantsOf } from '../scenario/invariants-of.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
-import { moneyIn, openIn } from '../scenario/money.ts';
+import { flowStateOf } from '../scenario/flow-state.ts';
+import { moneyIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { debited } from './debits.ts';
 import { FAILOVER_MEASURES } from './failover.ts';
@@ -252,10 +253,8 @@ export const MEASURES: {
     return result(Math.max(...sides.map(({ length }) => length)));
   },
 
-  inProgress(run, filter) {
-    const open = openIn(run).map(({ id }) => id);
-    return counted(among(run, filter, open));
-  },
+  inProgress: (run, filter) =>
+    counted(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
   pending(run, filter) {
     const { flows } = run;
     return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.told === null));
@@ -276,14 +275,12 @@ export const MEASURES: {
   },
   completionTime(run, filter) {
     const { flows } = run;
-    const open = new Set(openIn(run).map(({ id }) => id));
+    const { isOpen } = flowStateOf(run);
     const endOf = (one: OperationRecord): Micros => {
       if (!flows) return isServed(one) ? one.finishedAt : 0;
       return Math.max(0, ...flows.way(one.id).map(({ answer }) => answer?.at ?? 0));
     };
-    const ended = selectOperations(run, filter).filter(
-      (one) => !open.has(one.id) && endOf(one) > 0,
-    );
+    const ended = selectOperations(run, filter).filter((one) => !isOpen(one) && endOf(one) > 0);
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
     return last ? result(msSince(run, filter.since, endOf(last)), [last]) : result(null);
   },

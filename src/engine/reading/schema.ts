@@ -56,6 +56,7 @@ export const names = optional(
 
 const keys = { service: names, key: names };
 const replicas = { ...keys, host: names };
+const calls = optional(listSchema(word, LIMITS.settings, 1));
 const filter = {
   ...replicas,
   site: names,
@@ -72,7 +73,10 @@ const filter = {
   within: optional(time),
   above: optional(amount),
   stage: names,
-  calls: optional(listSchema(word, LIMITS.settings, 1)),
+  calls,
+  applied: calls,
+  notApplied: calls,
+  duplicated: calls,
   offline: optional(v.boolean()),
   minority: optional(v.boolean()),
   retried: optional(v.boolean()),

@@ -1,8 +1,7 @@
-import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { paymentAmountOf, wasOffline } from '../scenario/reconciliation.ts';
-import { paymentsIn } from '../scenario/money.ts';
+import { flowStateOf, payeeOf } from '../scenario/flow-state.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { minorityIn } from './minority.ts';
 import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
@@ -28,19 +27,30 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
   return times.at(moment === 'heal' ? -1 : 0) ?? Infinity;
 }
 
-const payeeOf = ({ op }: OperationRecord): string | undefined =>
-  op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
+/** Tests the fields of a filter that are about the state of an operation's flow. */
+function flowTest(simulation: Simulation, filter: Filter): (one: OperationRecord) => boolean {
+  const { stage, applied = [], notApplied = [], duplicated } = filter;
+  if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;
+  const { stageOf, effectOf } = flowStateOf(simulation);
+  return (one) =>
+    matches(stage, stageOf(one) ?? undefined) &&
+    applied.every((call) => effectOf(one, call)?.effect === 'done') &&
+    notApplied.every((call) => matches(WITHOUT_EFFECT, effectOf(one, call)?.effect)) &&
+    (duplicated?.some((call) => effectOf(one, call)?.repeats) ?? true);
+}
+
+const WITHOUT_EFFECT = ['none', 'refused', 'undone'];
 
 /** The operations that match `filter`, in invocation order, including open ones. */
 export function selectOperations(simulation: Simulation, filter: Filter): OperationRecord[] {
   const { scenario, flows } = simulation;
-  const { operation, outcome, reason, within, above, stage, calls, offline, minority } = filter;
+  const { operation, outcome, reason, within, above, calls, offline, minority } = filter;
   const from = Math.max(
     timeOf(filter.from ?? 0, simulation),
     simulation.now - (filter.last ?? Infinity),
   );
   const to = timeOf(filter.to ?? Infinity, simulation);
-  const stages = new Map(stage ? paymentsIn(simulation).map((one) => [one.id, one.stage]) : []);
+  const fitsFlow = flowTest(simulation, filter);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
   const isCutOff = minority === undefined ? null : minorityIn(simulation);
@@ -54,7 +64,6 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
       matches(filter.site, scenario.sites[one.place]!.id) &&
       matches(filter.client, scenario.clients[one.client]!.id) &&
       matches(filter.payee, payeeOf(one)) &&
-      matches(stage, stages.get(one.id)) &&
       (!operation || (one.op.f === 'read') === (operation === 'read')) &&
       (!filter.change || (one.op.f === 'update' && one.op.change.kind === filter.change)) &&
       (filter.manual === undefined || one.byHand === filter.manual) &&
@@ -66,6 +75,7 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
       (above === undefined || paymentAmountOf(one) > above) &&
       (!calls || calls.every((call) => succeeded(one, call))) &&
       (offline === undefined || wasOffline(one) === offline) &&
+      fitsFlow(one) &&
       (!isCutOff || isCutOff(one) === minority),
   );
 }

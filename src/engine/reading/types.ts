@@ -46,6 +46,12 @@ export interface Filter extends ReplicaFilter {
   readonly stage?: Names;
   /** Calls of the operation's multi-step payment that must all have succeeded. */
   readonly calls?: readonly string[];
+  /** Calls of the operation's flow, by name, that are all in effect at their callees: done, and not undone. */
+  readonly applied?: readonly string[];
+  /** Calls of which none is in effect. */
+  readonly notApplied?: readonly string[];
+  /** Calls of which at least one took effect more than once. */
+  readonly duplicated?: readonly string[];
   /** Approved by a card terminal without the issuer. */
   readonly offline?: boolean;
   /** Sent to a host on a partition side without a majority of all hosts. */

@@ -2,28 +2,29 @@
  * A plain-data snapshot of a run's multi-step payments (flows), for the UI: each user-driven client's latest
  * operation, the open calls, and the load.
  */
-import { accountOf } from '../datatypes/account/record.ts';
-import type { Cleared } from '../datatypes/clearing/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
 import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
-import { KINDS } from '../datatypes/index.ts';
 import { stepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ServiceCallHop } from '../measure/call-paths.ts';
 import { parentOperation, SECOND } from '../model.ts';
-import type { ClientId, Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
+import type { ClientId, Key, Micros } from '../model.ts';
 import type { AwaitedCalls } from '../protocol/record.ts';
+import { flowStateOf, stageIn } from './flow-state.ts';
+import type { CallEffect, FlowState } from './flow-state.ts';
 import type { Flows } from './flows.ts';
-import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
 
-export interface TrailCall extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'> {
+export interface TrailCall
+  extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'>, CallEffect {
   /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
   readonly amount: number;
-  /** The call's effect at the callee, even if the reply was lost. `unknown`: all the callee's replicas are down. */
-  readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
+  /** True if the callee's key holds rupees. */
+  readonly isMoney: boolean;
+  /** True if the flow has moved on without a reply, and has not followed the call up. */
+  readonly isAbandoned: boolean;
   /** Time of the next retry; null if the caller is not waiting for this call. */
   readonly retryAt: Micros | null;
 }
@@ -84,45 +85,11 @@ export interface FlowsSeen {
   readonly inFlight: number | null;
 }
 
-const kindsOf = kindsAmong(KINDS);
-
-/** Creates helpers for looking up replicas' versions. Each replica is read lazily and at most once. */
-function readerOf({ scenario, replicas }: Simulation) {
-  const ids = Object.keys(scenario.services);
-  const bySlot = new Map<number, ReadonlyMap<Key, HeldVersion>>();
-  const heldAt = (slot: number): ReadonlyMap<Key, HeldVersion> => {
-    const { state, protocol } = replicas[slot]!;
-    if (!bySlot.has(slot))
-      bySlot.set(slot, new Map(protocol.versions(state!).map((one) => [one.key, one])));
-    return bySlot.get(slot)!;
-  };
-  /** The newest content among the running replicas; null if all are down. */
-  const newest = (service: string, key: Key): Content | null => {
-    const up = replicas.filter((one) => ids[one.service] === service && one.state);
-    const versions = up.flatMap(({ slot }) => heldAt(slot).get(key) ?? []);
-    versions.sort(({ stamp: a }, { stamp: b }) => a[0] - b[0] || a[1] - b[1]);
-    if (up.length === 0) return null;
-    return versions.at(-1)?.value ?? { data: scenario.services[service]!.initial[key] ?? null };
-  };
-  const kinds = new Map(ids.map((id) => [id, kindsOf(scenario.services[id]!)]));
-  const tableOf = (service: string, key: Key) => kinds.get(service)!(key).flow;
-  return { ids, heldAt, newest, tableOf };
-}
-
-type Reader = ReturnType<typeof readerOf>;
-
-const stageIn = (content: Content | null, id: OperationId): string | null =>
-  (content && paymentsOf(content).find((one) => one.id === id)?.stage) ?? null;
-
-function effectOf(content: Content | null, posting: OperationId): TrailCall['effect'] {
-  if (!content) return 'unknown';
-  // A clearing centre keeps its postings in the same field as a bank.
-  const postings: readonly { id: OperationId; fate: string }[] = accountOf(content).postings ?? [];
-  const fate = postings.find(({ id }) => id === posting)?.fate ?? 'none';
-  return fate === 'busy' ? 'refused' : (fate as Cleared['fate']);
-}
-
-function trailOf(flows: Flows, read: Reader, operation: OperationRecord): Omit<Trail, 'earlier'> {
+function trailOf(
+  flows: Flows,
+  read: FlowState,
+  operation: OperationRecord,
+): Omit<Trail, 'earlier'> {
   const { id, op, service, reply, finishedAt } = operation;
   const table = read.tableOf(service, op.key)!;
   const change = op.f === 'update' ? op.change : null;
@@ -130,10 +97,17 @@ function trailOf(flows: Flows, read: Reader, operation: OperationRecord): Omit<T
   const to = 'to' in fields ? String(fields['to']) : undefined;
   const amount = Number(fields['amount']);
   const names = Object.keys(table.calls);
-  const calls = flows.way(id).map((hop): TrailCall => {
-    const name = names.find((_, step) => stepId(id, step) === hop.call)!;
+  const stage = read.stageOf(operation);
+  const made = flows.way(id).map((hop) => ({
+    hop,
+    name: names.find((_, step) => stepId(id, step) === hop.call)!,
+  }));
+  const calls = made.map(({ hop, name }): TrailCall => {
     const call = table.calls[name]!;
-    const posting = stepId(id, names.indexOf(call.of ?? name));
+    const isOver = stage !== null && !table.stages[stage]!.call?.includes(name);
+    const isFollowedUp = made.some((other) => table.calls[other.name]!.of === name);
+    // A ledger keeps no record of what it declined.
+    const isRefused = hop.answer?.yes === false && call.of === undefined;
     const open = flows.awaited(service, hop.service)?.calls.find((one) => one.call === hop.call);
     return {
       ...hop,
@@ -141,7 +115,10 @@ function trailOf(flows: Flows, read: Reader, operation: OperationRecord): Omit<T
       act: call.act,
       ...(call.of !== undefined && { of: call.of }),
       amount: table.calls[call.of ?? name]!.amount ?? amount,
-      effect: effectOf(read.newest(hop.service, calleeOf(call, op.key, to).key), posting),
+      ...read.effectOf(operation, call.of ?? name)!,
+      ...(isRefused && { effect: 'refused' }),
+      isMoney: read.isMoney(calleeOf(call, op.key, to)),
+      isAbandoned: !hop.answer && isOver && !isFollowedUp,
       retryAt: open?.nextAt ?? null,
     };
   });
@@ -156,12 +133,17 @@ function trailOf(flows: Flows, read: Reader, operation: OperationRecord): Omit<T
     heard: answer ? { stage: stageIn(answer.content, id), at: answer.at } : null,
     lateReply: inquiry?.told ?? null,
     nextCheckAt: inquiry?.nextAt ?? null,
-    stage: stageIn(read.newest(service, op.key), id),
+    stage,
     calls,
   };
 }
 
-function linksOf(simulation: Simulation, flows: Flows, read: Reader, callers: readonly string[]) {
+function linksOf(
+  simulation: Simulation,
+  flows: Flows,
+  read: FlowState,
+  callers: readonly string[],
+) {
   const { scenario, now } = simulation;
   return callers.flatMap((caller) => {
     const { initial, raft } = scenario.services[caller]!;
@@ -183,7 +165,11 @@ function linksOf(simulation: Simulation, flows: Flows, read: Reader, callers: re
   });
 }
 
-function inFlightOf({ scenario }: Simulation, read: Reader, links: readonly Link[]): number | null {
+function inFlightOf(
+  { scenario }: Simulation,
+  read: FlowState,
+  links: readonly Link[],
+): number | null {
   let sum = 0;
   for (const callee of new Set(links.map((link) => link.callee))) {
     for (const [key, first] of Object.entries(scenario.services[callee]!.initial)) {
@@ -198,7 +184,7 @@ function inFlightOf({ scenario }: Simulation, read: Reader, links: readonly Link
 /** Builds the snapshot of the multi-step payments that run at `service` or call it. */
 export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
   const { scenario, history, replicas, now } = simulation;
-  const read = readerOf(simulation);
+  const read = flowStateOf(simulation);
   const tablesAt = (id: string): FlowTable[] =>
     Object.keys(scenario.services[id]!.initial).flatMap((key) => read.tableOf(id, key) ?? []);
   const all = linksOf(

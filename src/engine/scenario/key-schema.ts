@@ -28,6 +28,8 @@ export interface KeySettings {
   limit?: number | 'share';
   /** For `clearing`: the batch interval. Default: half an hour. */
   every?: Micros;
+  /** For `account`: false if it ignores idempotency keys, and posts a retried call again. Default: true. */
+  idempotent?: boolean;
   /** The state machine of a multi-step payment. Required if `kind` is `flow`. */
   flow?: FlowTable;
 }
@@ -47,11 +49,14 @@ const stage = v.strictObject({
   onDeclined: v.exactOptional(word),
   onOverload: v.exactOptional(word),
   onTimeout: v.exactOptional(word),
+  delay: v.exactOptional(timer),
   timeout: v.exactOptional(timer),
   backoff: v.exactOptional(
     listSchema(micros(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff, 1),
   ),
-  reply: v.exactOptional(v.picklist(['ok', 'insufficient', 'returned', 'partition-limit'])),
+  reply: v.exactOptional(
+    v.picklist(['ok', 'insufficient', 'returned', 'partition-limit', 'timed-out']),
+  ),
   atRisk: v.exactOptional(v.boolean()),
 });
 
@@ -74,5 +79,6 @@ export const keySettings = v.strictObject({
   unit: v.exactOptional(v.picklist(VALUE_UNITS)),
   limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
   every: v.exactOptional(timer),
+  idempotent: v.exactOptional(v.boolean()),
   flow: v.exactOptional(flowTable),
 });

@@ -13,7 +13,7 @@ export const kindsAmong =
     const groups = Object.entries(keys)
       .toSorted(([a], [b]) => b.length - a.length)
       .map(([prefix, options]): readonly [string, Kind] => {
-        const { kind, join = 'last-writer' } = options;
+        const { kind, unit, join = 'last-writer' } = options;
         const plain = kinds[kind] ?? wallet;
         const {
           join: merge,
@@ -24,7 +24,7 @@ export const kindsAmong =
         } = { ...plain, ...plain.under?.(options) };
         const merging = merge && { join: merge, ...(move && { move }) };
         const joining = { 'last-writer': {}, merge: merging, siblings, greatest }[join];
-        return [prefix, { ...known, ...joining }];
+        return [prefix, { ...known, ...joining, ...(unit && { unit }) }];
       });
     return (key) => groups.find(([prefix]) => key.startsWith(prefix))?.[1] ?? wallet;
   };

@@ -2,7 +2,7 @@
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
-import { paymentsOf } from '../datatypes/flow/record.ts';
+import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import type { Payment } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
 import { isOver } from '../datatypes/flow/tables.ts';
@@ -34,7 +34,7 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
  * switch.
  */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
-  keysWhere(service, ({ name }) => name === KINDS.account.name);
+  keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
 export const payersAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => SWITCHES.includes(name));
 
@@ -124,7 +124,11 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
       const { flow } = kindOf(key);
       if (!flow) continue;
       // A payment whose steps credit no account goes to a party outside the scenario.
-      const paysOut = Object.values(flow.calls).every(({ act }) => !act.endsWith('give'));
+      const paysOut = Object.values(flow.calls).every((call) => {
+        if (!call.act.endsWith('give')) return true;
+        const callee = calleeOf(call, key);
+        return kindsOf(services[callee.service] ?? {})(callee.key).unit !== undefined;
+      });
       for (const { id, stage } of paymentsOf(source.protocol.held(source.state!, key))) {
         const { reply, atRisk } = flow.stages[stage]!;
         const isPaidOut = paysOut && reply === 'ok' && !atRisk;

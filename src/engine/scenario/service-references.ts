@@ -21,6 +21,8 @@ const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
   board: ['minutes', 'platform'],
   counter: ['likes', 'seats'],
   shares: ['likes', 'seats'],
+  account: ['count'],
+  ledger: ['count'],
 };
 
 const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);
@@ -59,7 +61,7 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
 }
 
 function checkKind(
-  { kind, join = 'last-writer', unit, limit, every, flow }: KeySettings,
+  { kind, join = 'last-writer', unit, limit, every, idempotent, flow }: KeySettings,
   path: string,
 ): ValidationFailure | null {
   const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
@@ -67,6 +69,8 @@ function checkKind(
     return refused('contradicts', `${path}.limit`, { with: `${path}.kind` });
   if (every !== undefined && kind !== 'clearing')
     return refused('contradicts', `${path}.every`, { with: `${path}.kind` });
+  if (idempotent !== undefined && kind !== 'account')
+    return refused('contradicts', `${path}.idempotent`, { with: `${path}.kind` });
   if (flow && kind !== 'flow')
     return refused('contradicts', `${path}.flow`, { with: `${path}.kind` });
   if (!flow && kind === 'flow') return refused('missing', `${path}.flow`);

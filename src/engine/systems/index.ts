@@ -1,6 +1,8 @@
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
+import { FLIPKART } from './flipkart/index.ts';
 import { MERGING } from './merging/index.ts';
+import { MICROSERVICES } from './microservices/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
 import type { SystemRecord } from './system.ts';
@@ -20,6 +22,8 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   MONSOON,
   CASSANDRA_INDIA,
   DELIVERY,
+  FLIPKART,
+  MICROSERVICES,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -57,7 +57,11 @@ function allIds(scenarios: readonly Scenario[]): Ids {
     .flatMap(({ services }) => Object.values(services))
     .flatMap(({ keys = {} }) => Object.values(keys))
     .flatMap(({ kind, flow = KINDS[kind].flow }) => flow ?? []);
+  const calls = flows.flatMap((flow) => Object.keys(flow.calls));
   const more = {
+    applied: calls,
+    notApplied: calls,
+    duplicated: calls,
     fibre: scenarios.flatMap(({ fibres }) => idsOf(fibres)),
     stage: flows.flatMap(({ stages }) => Object.keys(stages)),
     calls: flows.flatMap(({ calls }) => Object.values(calls).map(({ act }) => act)),

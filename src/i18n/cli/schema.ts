@@ -86,6 +86,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.keys.*.every': 'Of clearing: from one batch to the next; default half an hour.',
   'services.*.keys.*.unit':
     'What its number counts, for the sentences of the page; absent: a number and no more.',
+  idempotent: 'Of the kind account: false if it posts a retried call again. Default: true.',
   flow: 'Of the kind flow: the stages that a payment goes through, and the services that they call.',
   'services.*.keys.*.flow.request': 'What clients send. pay: an amount. pay-to: also a payee.',
   calls: 'Calls by name. Each has one idempotency key for each payment.',
@@ -102,6 +103,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   onDeclined: 'The next stage as soon as one call is declined.',
   onOverload: 'In place of onDeclined, if the service was beyond its capacity.',
   onTimeout: 'The next stage after the timeout.',
+  'services.*.keys.*.flow.stages.*.delay': 'How long the stage waits before it makes its calls.',
   timeout: 'How long a call may be unanswered; absent: it is retried until it is answered.',
   backoff: 'Pauses between attempts; the last is repeated. Default 1, 2, 4 and 8 s.',
   reply: 'The client’s answer, sent when a payment first reaches a stage that has one.',

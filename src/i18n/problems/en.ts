@@ -94,6 +94,9 @@ export const en = {
   /** Readable names for the entity kinds whose ids are not self-explanatory. */
   whats: {
     calls: 'call',
+    applied: 'call',
+    notApplied: 'call',
+    duplicated: 'call',
     'service-host': 'host of its service',
     'timeline-entry': 'timeline entry',
   },

@@ -86,6 +86,9 @@ export const hiLatn: ProblemMessages = {
   duplicate: (p) => `${p.field}: “${p.id}” do baar aaya hai.`,
   whats: {
     calls: 'call',
+    applied: 'call',
+    notApplied: 'call',
+    duplicated: 'call',
     'service-host': 'is service ka host',
     'timeline-entry': 'timeline ki entry',
   },

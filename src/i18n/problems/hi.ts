@@ -81,6 +81,9 @@ export const hi: ProblemMessages = {
   duplicate: (p) => `${p.field}: “${p.id}” दो बार आया है।`,
   whats: {
     calls: 'कॉल',
+    applied: 'कॉल',
+    notApplied: 'कॉल',
+    duplicated: 'कॉल',
     'service-host': 'इस सर्विस का host',
     'timeline-entry': 'timeline की एंट्री',
   },

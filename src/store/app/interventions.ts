@@ -88,7 +88,8 @@ export class InterventionController {
 
   readonly pay = (client: string, amount: number): void => {
     const { director } = this.parts;
-    const kind = CHANGES[focusOf(this.state.scenario).kept];
+    const { kept, isBehindFlows } = focusOf(this.state.scenario);
+    const kind = isBehindFlows ? 'pay' : CHANGES[kept];
     if (!director.playing) {
       if (kind) this.change(client, { kind, amount });
     } else if (client === 'asha') director.event({ kind: 'pay' });

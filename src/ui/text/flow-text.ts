@@ -76,8 +76,13 @@ export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> 
     const known = learned ?? (heard && stage === null ? phone.unheardOf : phone.unknown);
     return { mark: 'pending', head: usual.pending, tail: `${phone.notAgain} ${known}` };
   }
+  const own = stage === null ? undefined : sentence(speech, `stage.${stage}.reply`, trail);
   const took = lateReply === null ? null : heard!.at - operation.invokedAt;
   const reply = lateReply ?? why ?? outcome;
+  if (own !== undefined) {
+    const mark = reply === 'ok' ? 'paid' : outcome === 'failed' ? 'failed' : 'declined';
+    return { mark, head: own, tail: learned ?? '' };
+  }
   if (reply === 'ok') {
     if (stage !== null && table.stages[stage]?.atRisk)
       return { mark: 'paid', head: phone.accepted, tail: learned ?? phone.atRisk };
@@ -117,11 +122,14 @@ export function checksText(
   return earlier > 0 ? `${next} ${says.phone.earlier(earlier)}` : next;
 }
 
-export function callName(speech: FlowWords, { name, act, of, amount }: TrailCall): string {
+export function callName(
+  speech: FlowWords,
+  { name, act, of, amount, isMoney }: Pick<TrailCall, 'name' | 'act' | 'of' | 'amount' | 'isMoney'>,
+): string {
   const verb = lookUp(speech, `call.${name}`) ?? speech.says.trail.acts[act];
   const isPrepare = act === 'hold-to-take' || act === 'hold-to-give';
   if (isPrepare) return speech.says.trail.acts[act];
-  return of === undefined ? `${verb} ${rupees(amount)}` : verb;
+  return of === undefined && isMoney ? `${verb} ${rupees(amount)}` : verb;
 }
 
 /**
@@ -135,11 +143,15 @@ export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
 }
 
 export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
-  const { answer, attempts, retryAt, askedAt } = call;
+  const { answer, attempts, retryAt, askedAt, repeats, of } = call;
   const effect = effectOf(call);
+  const isLost = call.isAbandoned && effect === 'none';
+  if (isLost || (repeats && of === undefined)) {
+    const state = isLost ? says.trail.lost : says.trail.repeated(1 + repeats!);
+    return { mark: 'failed' as MarkKind, state, details: [] };
+  }
   const isOverdue = !answer && now - askedAt >= 1_000_000 && effect !== 'queued';
   const parts = [
-    says.trail.effects[effect],
     isOverdue && effect !== 'none' && says.trail.replyLost,
     attempts > 1 && effect !== 'queued' && says.trail.attempts(attempts),
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
@@ -147,9 +159,12 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
   // A call that the caller stopped retrying may still have taken effect.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
-  const mark: MarkKind = answer ? answered : isOverdue ? silent : 'sent';
-  const [state, ...details] = parts.filter(Boolean);
-  return { mark, state, details, text: [state, ...details].join(' · ') };
+  const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
+  return {
+    mark,
+    state: says.trail.effects[effect],
+    details: parts.filter((part) => part !== false),
+  };
 }
 
 /** Map label for a message that belongs to an interactive client's operation. Undefined means use the default label. */

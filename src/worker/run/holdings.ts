@@ -9,9 +9,14 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** Returns the key of the first client that uses one of the service's keys, or else the service's first key. */
-function shownKeyOf({ services, clients }: Scenario, service: string): Key | undefined {
+/** Returns the key in view if the service has it, or else that of the first client that it has, or its first key. */
+function shownKeyOf(
+  { services, clients }: Scenario,
+  service: string,
+  inView: Key,
+): Key | undefined {
   const { initial } = services[service]!;
+  if (Object.hasOwn(initial, inView)) return inView;
   const phone = clients.find(({ key }) => key !== undefined && Object.hasOwn(initial, key));
   return phone?.key ?? Object.keys(initial)[0];
 }
@@ -25,7 +30,7 @@ function serviceSignsOf(simulation: Simulation, looked: Focus, flows: FlowsSeen 
     const isWanted = looked.settings.hosts.includes(host)
       ? looked.isFlow && service === looked.service
       : !signs.has(host);
-    const key = isWanted ? shownKeyOf(scenario, service) : undefined;
+    const key = isWanted ? shownKeyOf(scenario, service, looked.key) : undefined;
     if (key === undefined) continue;
     const settings = scenario.services[service]!;
     const kept = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);

@@ -12,7 +12,7 @@ import type {
   ValueUnit,
 } from '../../engine/index.ts';
 
-export type StoredValueKind = 'rupees' | ValueUnit | 'count' | 'board' | 'list' | 'text';
+export type StoredValueKind = 'rupees' | ValueUnit | 'board' | 'list' | 'text';
 
 export interface Focus {
   readonly service: string;

@@ -14,6 +14,8 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
+  /** How often a retry was posted again. An undo takes back only the first. */
+  readonly repeats?: number;
 }
 
 export interface Account {
@@ -62,10 +64,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
     // Settling changes nothing unless the posting is held. An undo is recorded even if its posting has not arrived
     // yet.
     if (isSettled && posting?.fate !== 'held') return seen;
-    const { amount = 0 } = posting ?? {};
-    return contentOf(
-      post(account, { id: Number(of), amount, fate: isSettled ? 'done' : 'undone' }),
-    );
+    const known = posting ?? { id: Number(of), amount: 0 };
+    return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
   }
   if (request.name === DECLINE.name)
     return postingOf(account, id)
@@ -86,7 +86,17 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** Injected bug: a retried id is posted again. */
+/** Without idempotency keys, each retry of a `take` or `give` is posted again, if the balance covers it. */
+const repeating: Kind['change'] = (seen, request, at) => {
+  const account = accountOf(seen);
+  const first = postingOf(account, at.id ?? 0);
+  if (first?.fate !== 'done' || account.balance + first.amount < 0)
+    return change(seen, request, at);
+  const { postings } = post(account, { ...first, repeats: (first.repeats ?? 0) + 1 });
+  return contentOf({ balance: account.balance + first.amount, postings });
+};
+
+/** Injected bug: a retried id is posted again, and leaves no trace of that. */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -112,6 +122,7 @@ export const account: Kind = {
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   told: resultOf,
+  under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
   // An overloaded bank may decline a new posting, but never a settle or undo, because it has already committed to
   // those.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),

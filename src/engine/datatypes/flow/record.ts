@@ -70,7 +70,7 @@ function openSteps({ calls, stages }: FlowTable, { stage, done }: Payment): read
 function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step: number): Call {
   const names = Object.keys(calls);
   const call = calls[names[step]!]!;
-  const { timeout, backoff = BACKOFF } = stages[payment.stage]!;
+  const { delay, timeout, backoff = BACKOFF } = stages[payment.stage]!;
   const { act, of, amount = payment.amount } = call;
   const fields = of === undefined ? { amount } : { of: stepId(payment.id, names.indexOf(of)) };
   return {
@@ -79,6 +79,7 @@ function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step
     change: { kind: 'act', name: act, fields },
     stage: payment.stage,
     pauses: backoff,
+    ...(delay !== undefined && { delay }),
     ...(timeout !== undefined && { patience: timeout }),
     ...(payment.late && { elsewhere: true }),
   };

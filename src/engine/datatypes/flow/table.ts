@@ -19,9 +19,10 @@ export interface FlowStage {
   onDeclined?: string;
   onOverload?: string;
   onTimeout?: string;
+  delay?: Micros;
   timeout?: Micros;
   backoff?: Micros[];
-  reply?: 'ok' | 'insufficient' | 'returned' | 'partition-limit';
+  reply?: 'ok' | 'insufficient' | 'returned' | 'partition-limit' | 'timed-out';
   atRisk?: boolean;
 }
 

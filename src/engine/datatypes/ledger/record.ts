@@ -65,6 +65,8 @@ const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
   if (undo) return adding(0, { undoes: Number(undo['of']) });
   if (ledger.entries.length >= MOST) return null;
   if (request.kind === 'add') return adding(request.amount);
+  const given = actionFieldsOf(request, 'give');
+  if (given) return adding(Number(given['amount']));
   const taken =
     request.kind === 'pay' ? request.amount : actionFieldsOf(request, 'take')?.['amount'];
   return typeof taken === 'number' && taken <= balanceOf(ledger) ? adding(-taken) : null;
@@ -136,7 +138,7 @@ function sharedOut(rights: Kind): Partial<Kind> {
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
   only: ['pay', 'add'],
-  serves: ['take', 'undo'],
+  serves: ['take', 'give', 'undo'],
   initial: (written) => contentOf({ from: written, entries: [] }),
   change,
   limited: limitedBy(null),

@@ -67,9 +67,12 @@ export function syncCalls(
   for (const id of before.keys()) outboundCalls.delete(id);
   for (const call of calls) {
     const known = before.get(call.id);
-    if (!known) {
-      const first = { attempts: call.elsewhere ? 1 : 0, pauses: 0, nextAt: now, silent: false };
-      sendCall(outboundCalls, { call, by, era, since: now, ...first }, now, out);
+    if (!known || (call.delay && known.call.stage !== call.stage)) {
+      const since = now + (call.delay ?? 0);
+      const attempts = known?.attempts ?? (call.elsewhere ? 1 : 0);
+      const first = { call, by, era, since, attempts, pauses: 0, nextAt: since, silent: false };
+      if (call.delay) outboundCalls.set(call.id, first);
+      else sendCall(outboundCalls, first, now, out);
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {

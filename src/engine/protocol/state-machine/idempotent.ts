@@ -27,7 +27,8 @@ export function recordedReply(
   const result = kindOf(key).told?.({ data, ...(is !== undefined && { is }) }, id, change);
   if (result === null || result === undefined) return null;
   if (result === 'ok') return reply;
-  return { ...reply, outcome: result === 'partition-limit' ? 'failed' : 'declined', why: result };
+  const isFailure = result === 'partition-limit' || result === 'timed-out';
+  return { ...reply, outcome: isFailure ? 'failed' : 'declined', why: result };
 }
 
 export function createIdempotentMachine<S extends object>(

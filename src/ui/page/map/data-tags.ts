@@ -79,7 +79,8 @@ function queueTags({ says, scenario }: FlowWords, { meters }: RunSummary): DataT
 /** Badges for each called bank's balance change, and for money that is in flight, missing or surplus. */
 function moneyTags(
   { says, scenario }: FlowWords,
-  { flows, leader, serviceSigns = {} }: RunSummary,
+  { flows, leader, faults, serviceSigns = {} }: RunSummary,
+  isSmall: boolean,
 ): DataTag[] {
   if (!flows) return [];
   const tags = new Map<string, DataTag>();
@@ -92,6 +93,8 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
+    // A small map has room for these only about money, and only while no cable has a tag of its own.
+    if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
       tags.set(service, tag(`change ${service}`, host, 'plain', signed(change, kept === 'rupees')));
@@ -156,7 +159,7 @@ export function dataTags(
     first,
     second,
     ...queues,
-    ...moneyTags(speech, slice),
+    ...moneyTags(speech, slice, isSmall),
     ...others,
     ...sumTags(speech, slice, isSmall),
   ]

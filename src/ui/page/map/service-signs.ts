@@ -7,6 +7,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { connectedComponents } from '../../../render/groups.ts';
 import type { ChipModel, SignModel } from '../../../render/map-model.ts';
+import { termsOf } from '../../../i18n/datatypes/page/terms.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
@@ -52,13 +53,18 @@ export function serviceSign(
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
   const { room: _, age: __, ...rest } = sign;
-  const value = own.value === null ? '—' : (own.kept === 'rupees' ? rupees : count)(own.value);
+  const { sign: named } = termsOf({ value: speech.text[`value.${own.service}`] });
+  const format = named ?? (own.kept === 'rupees' ? rupees : count);
+  const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.kept !== 'unfinished') {
     const isAccount = own.key.startsWith(`${own.service}:`);
+    const isPersonal = named && scenario.clients.some(({ key }) => key === own.key);
     const note = isAccount
       ? says.map.account(ownerOf(speech, own.key))
-      : placeName(words, own.service);
+      : isPersonal
+        ? ownerOf(speech, own.key)
+        : placeName(words, own.service);
     const cutOff = isCutOff(scenario, slice, sign.host) && says.map.cutOff;
     return described(
       { ...base, isOtherService: true, ...(!short && { note }), ...(cutOff && { cutOff }) },
@@ -67,9 +73,19 @@ export function serviceSign(
   }
   const note = says.map.unfinished;
   const name = placeName(words, sign.host);
-  const named = { ...base, name, shortName: short ? shortPlaceName(words, own.service) : name };
-  if (!short) return described({ ...named, note }, `${value}, ${note}`);
-  const small = described({ ...named, value: `${value} ${note}`, room: ROOM }, `${value}, ${note}`);
+  // A service with one replica always leads itself, which is not worth a tag.
+  const { leads: ___, ...unled } = { ...base, leader: false };
+  const isAlone = scenario.services[own.service]!.hosts.length === 1;
+  const titled = {
+    ...(isAlone ? unled : base),
+    name,
+    shortName: short ? shortPlaceName(words, own.service) : name,
+  };
+  if (!short) return described({ ...titled, note }, `${value}, ${note}`);
+  const small = described(
+    { ...titled, value: `${value} ${note}`, room: ROOM },
+    `${value}, ${note}`,
+  );
   return { ...small, label: `${small.label} (${name})` };
 }
 
@@ -83,6 +99,9 @@ export function serviceChips(
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
+  // Only terminals and order books are known to go on without this service; a flow of the scenario's own may not.
+  const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
+  if (keys.some(({ flow }) => flow)) return chips;
   // A side without a quorum is shown as offline rather than refusing, because its payment services keep accepting
   // requests.
   const statement = { full: says.map.offline, brief: says.map.offline };

@@ -2,20 +2,20 @@
  * Shows what a client cannot see: the calls between services for the selected payment and, with background
  * traffic, the load on them.
  */
-import type { Trail } from '../../../engine/internal.ts';
+import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { count } from '../../../i18n/format.ts';
-import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
 import { usePending } from '../../base/use-pending.ts';
-import { callName, callState, trailName } from '../../text/flow-text.ts';
+import { trailName } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
+import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
-/** Only the latest calls fit; the panel lists all. */
-const MOST_CALLS = 4;
+/** From this many steps on, the strip shows the whole plan, and takes a row of its own on a narrow screen. */
+const LONG_FLOW = 3;
 
 /** `overMap` is true on wide screens. On narrow ones this strip takes the place of the second client's row. */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
@@ -25,15 +25,19 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   if (!speech) return null;
   const { says, scenario } = speech;
   const { service, isFlow } = focusOf(scenario);
+  const longest = longestFlowIn(scenario);
+  const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
-    isFlow && scenario.clients.some((one) => one.workload && one.service === service);
+    !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
   // A narrow screen fits either the calls or the load, so show the load if the payment made no calls.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
+  const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
     <section
       className={overMap ? 'trail only-wide' : 'trail only-phone'}
       aria-label={says.trail.title}
       data-map-overlay={overMap ? '' : undefined}
+      data-long={isLong ? '' : undefined}
     >
       {showsCalls && (
         <div className="trail-calls">
@@ -41,7 +45,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
             {overMap ? says.trail.title : says.trail.titleShort}
             {trail && <b className="only-wide"> · {trailName(speech, trail)}</b>}
           </p>
-          {trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
+          <Steps speech={speech} trail={trail} plan={plan} />
         </div>
       )}
       {hasCrowd && (overMap || !showsCalls) && <Load speech={speech} />}
@@ -52,33 +56,41 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   );
 }
 
-function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: Trail }) {
+/** Each step is a column, with the call that compensates or commits it below. The list itself is in time order. */
+function Steps(props: {
+  readonly speech: FlowWords;
+  readonly trail: Trail | undefined;
+  readonly plan: FlowTable | undefined;
+}) {
+  const { speech, trail, plan } = props;
   const now = useCoarseTime();
-  const { says, words } = speech;
-  if (trail.calls.length === 0) {
+  const { says } = speech;
+  const steps = trailSteps(speech, trail, plan, now);
+  if (steps.length === 0) {
+    if (!trail) return <p>{says.trail.idle}</p>;
     const isRefused = trail.operation.outcome === 'failed' || trail.stage === trail.table.onCancel;
     return <p>{isRefused ? says.trail.notBegun : trail.stage ? '…' : says.trail.notArrived}</p>;
   }
   return (
     <ol>
-      {trail.calls.slice(-MOST_CALLS).map((call) => {
-        const { mark, state, details } = callState(speech, call, now);
-        return (
-          <li key={call.call}>
-            <OutcomeMark kind={mark} />
-            <span>
-              <b>{callName(speech, call)}</b>{' '}
-              <span className="trail-detail">{placeName(words, call.service)}</span>
-            </span>{' '}
-            <small>
-              {state}
-              <span className="trail-detail">
-                {details.map((detail) => ` · ${detail}`).join('')}
+      {steps.map(({ id, column, role, mark, name, service, state, details }) => (
+        <li key={id} data-role={role} data-mark={mark} style={{ gridColumn: column }}>
+          {mark && <OutcomeMark kind={mark} />}
+          <span>
+            <b data-step={plan && column}>{name}</b>{' '}
+            <span className="trail-service">{service}</span>
+          </span>{' '}
+          <small>
+            <span className="trail-state">{state}</span>
+            {details.map((detail) => (
+              <span key={detail} className="trail-detail">
+                <i> · </i>
+                {detail}
               </span>
-            </small>
-          </li>
-        );
-      })}
+            ))}
+          </small>
+        </li>
+      ))}
     </ol>
   );
 }

@@ -14,7 +14,10 @@ import type { FlowWords } from '../../text/flow-text.ts';
 import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /** Infers how a multi-step payment handles timeouts, from the calls that it is defined to make. */
-function approachOf({ table: { calls } }: Trail, scenario: Scenario) {
+function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
+  // A scenario's own table of `pay` requests may do anything, so nothing is said about it.
+  const { keys = {} } = scenario.services[operation.service]!;
+  if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);
   if (JSON.stringify(enabledBugs(scenario)).includes('gives-back-on-silence')) return 'hasty';
   if (all.some(({ act }) => act === 'settle')) return 'twoPhase';
@@ -29,10 +32,11 @@ export function PaymentsPanel() {
   const flows = useApp(({ slice }) => slice.flows);
   const trail = useTrail();
   if (!says) return null;
+  const approach = speech && trail && approachOf(trail, speech.scenario);
   return (
     <Panel title={says.panel.title}>
       <p>
-        {says.panel.pending} {speech && trail && says.panel[approachOf(trail, speech.scenario)]}
+        {says.panel.pending} {approach && says.panel[approach]}
       </p>
       {speech && trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
       {speech && flows && <Counts speech={speech} flows={flows} />}

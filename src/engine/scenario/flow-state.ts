@@ -1,0 +1,90 @@
+/** Reads from the replicas how far each payment of a flow has got, and what its calls did at the callees. */
+import { accountOf } from '../datatypes/account/record.ts';
+import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
+import { hasEnded } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { ledgerOf } from '../datatypes/ledger/record.ts';
+import { actionFieldsOf, stepId } from '../datatypes/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { Content, HeldVersion, Key, OperationId } from '../model.ts';
+import { convergedContent } from './balances.ts';
+import { kindsAmong } from './kinds.ts';
+import type { Simulation } from './simulation.ts';
+
+export interface CallEffect {
+  /** What the callee did, even if its reply was lost. `unknown`: all the callee's replicas are down. */
+  readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
+  /** How often a retry took effect again, at a callee that is not idempotent. */
+  readonly repeats?: number;
+}
+
+const kindsOf = kindsAmong(KINDS);
+
+export const payeeOf = ({ op }: OperationRecord): string | undefined =>
+  op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
+
+export const stageIn = (content: Content | null, id: OperationId): string | null =>
+  (content && paymentsOf(content).find((one) => one.id === id)?.stage) ?? null;
+
+function inLedger(content: Content, call: OperationId): CallEffect {
+  const { entries } = ledgerOf(content);
+  if (entries.some(({ undoes }) => undoes === call)) return { effect: 'undone' };
+  return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
+}
+
+/** A clearing centre keeps its postings in the same field as an account. */
+function inAccount(content: Content, call: OperationId): CallEffect {
+  const { fate = 'none', repeats } =
+    accountOf(content).postings?.find(({ id }) => id === call) ?? {};
+  return { effect: fate === 'busy' ? 'refused' : fate, ...(repeats && { repeats }) };
+}
+
+/** A view of the current moment. Each replica and each key is read lazily, and at most once. */
+export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>) {
+  const ids = Object.keys(scenario.services);
+  const kinds = new Map(ids.map((id) => [id, kindsOf(scenario.services[id]!)]));
+  const bySlot = new Map<number, ReadonlyMap<Key, HeldVersion>>();
+  const heldAt = (slot: number): ReadonlyMap<Key, HeldVersion> => {
+    const { state, protocol } = replicas[slot]!;
+    if (!bySlot.has(slot))
+      bySlot.set(slot, new Map(protocol.versions(state!).map((one) => [one.key, one])));
+    return bySlot.get(slot)!;
+  };
+  const byKey = new Map<string, Content>();
+  /** What the running replicas will converge on; null if all are down. */
+  const newest = (service: string, key: Key): Content | null => {
+    const up = replicas.filter((one) => ids[one.service] === service && one.state);
+    if (up.length === 0) return null;
+    const name = `${service}/${key}`;
+    if (!byKey.has(name)) {
+      const versions = up.flatMap(({ slot }) => heldAt(slot).get(key) ?? []);
+      const first = { data: scenario.services[service]!.initial[key] ?? null };
+      byKey.set(name, convergedContent(versions, kinds.get(service)!(key), first));
+    }
+    return byKey.get(name)!;
+  };
+  const tableOf = (service: string, key: Key) => kinds.get(service)!(key).flow;
+  const isMoney = ({ service, key }: { service: string; key: Key }): boolean =>
+    kinds.get(service)!(key).unit === undefined;
+  /** Null if the operation is no payment of a flow, or no running replica has it. */
+  const stageOf = ({ id, service, op }: OperationRecord): string | null =>
+    tableOf(service, op.key) ? stageIn(newest(service, op.key), id) : null;
+  const isOpen = (one: OperationRecord): boolean => {
+    const stage = stageOf(one);
+    return stage !== null && !hasEnded(tableOf(one.service, one.op.key)!, stage);
+  };
+  /** Null if the operation's flow has no call of this name. */
+  const effectOf = (one: OperationRecord, name: string): CallEffect | null => {
+    const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
+    const step = Object.keys(calls).indexOf(name);
+    if (step < 0) return null;
+    const { service, key } = calleeOf(calls[name]!, one.op.key, payeeOf(one));
+    const content = newest(service, key);
+    if (!content) return { effect: 'unknown' };
+    const isLedger = kinds.get(service)!(key).name === KINDS.ledger.name;
+    return (isLedger ? inLedger : inAccount)(content, stepId(one.id, step));
+  };
+  return { ids, heldAt, newest, tableOf, isMoney, stageOf, isOpen, effectOf };
+}
+
+export type FlowState = ReturnType<typeof flowStateOf>;

@@ -1,0 +1,17 @@
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
+import { CONTROLS } from './controls.ts';
+import { flipkart } from './scenario.ts';
+import { STORY } from './story.ts';
+
+export const FLIPKART: SystemRecord = {
+  scenario: flipkart,
+  teaches: 'transactions',
+  variants: VARIANTS,
+  readings: READINGS,
+  claims: CLAIMS,
+  freePlay: true,
+  preview: { variant: 'sale', strategy: 'stock-ap' },
+  ...CONTROLS,
+  ...STORY,
+};

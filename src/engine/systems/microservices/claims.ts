@@ -1,0 +1,110 @@
+import { SECOND } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { claimsOn } from '../system.ts';
+import type { Claim, Variant } from '../system.ts';
+import { PRICE, lineOf } from './scenario.ts';
+
+const orders = { measure: 'requests', operation: 'write', unit: 'count' } as const;
+const ended = { ...orders, stage: ['served', 'cancelled', 'unconfirmed'] } as const;
+const LUNCHES = { measure: 'requests', applied: ['cook'] } as const;
+
+export const READINGS = {
+  orders,
+  lunches: { ...LUNCHES, unit: 'count' },
+  unanswered: { measure: 'unanswered', operation: 'write', unit: 'count' },
+  unfinished: { measure: 'inProgress', unit: 'count' },
+  'no-lunch': { ...ended, applied: ['charge'], notApplied: ['cook'], price: PRICE },
+  'no-order': { ...ended, applied: ['cook'], notApplied: ['save'] },
+  'unpaid-lunch': { ...ended, applied: ['cook'], notApplied: ['charge'] },
+  'done-twice': { ...orders, duplicated: ['charge', 'reward'] },
+  'share-rewarded-twice': {
+    op: 'ratio',
+    of: [{ measure: 'requests', duplicated: ['reward'] }, LUNCHES],
+    unit: 'share',
+  },
+  'extra-points': {
+    op: 'minus',
+    of: [
+      { measure: 'stored', service: 'points' },
+      { op: 'times', of: [LUNCHES, 10] },
+    ],
+    unit: 'count',
+  },
+  // Of the orders from before the cut; later ones are still waiting their turn at the repair.
+  'caught-up': { measure: 'completionTime', to: 'partition', since: 'heal', unit: 'ms' },
+} as const satisfies Readings;
+
+const off = (callee: string, from: number, to: number): Variant => ({
+  timeline: [
+    { kind: 'cut', at: from * SECOND, fibres: lineOf(callee) },
+    { kind: 'heal', at: to * SECOND, fibres: lineOf(callee) },
+  ],
+});
+/** Adds a delay to each message between the desk and a callee, in both directions. */
+export const slow = (callee: string, millis: number) =>
+  ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
+
+export const VARIANTS: Record<string, Variant> = {
+  'kitchen-off': off('kitchen', 20, 25),
+  'orders-off': off('orders', 20, 25),
+  'pay-off': off('pay', 35, 45),
+  'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
+  // As datagrams, a refund that is sent after the congestion overtakes a charge that was sent during it.
+  'pay-congested': {
+    settings: [{ path: 'transport', value: 'datagram' }],
+    timeline: [
+      { ...slow('pay', 10_000), at: 35 * SECOND },
+      { ...slow('pay', 0), at: 45 * SECOND },
+    ],
+  },
+};
+
+type Row = [keyof typeof READINGS, Claim['range'] | number, Claim['mean']?];
+
+function about(variant: string | null, strategy: string | null, ...rows: Row[]): Claim[] {
+  const setup = { ...(variant && { variant }), ...(strategy && { strategy }) };
+  return rows.map(([reading, range, mean]) => {
+    const id = [variant ?? 'calm', strategy, reading].filter(Boolean).join('-');
+    return claimsOn<typeof READINGS>(setup)(id, reading, range, { ...(mean && { mean }) });
+  });
+}
+
+const NO_VICTIM: Row[] = [
+  ['no-lunch', 0],
+  ['no-order', 0],
+  ['unfinished', 0],
+];
+
+export const CLAIMS: Claim[] = [
+  ...about(
+    null,
+    null,
+    ['orders', [578, 612]],
+    ...NO_VICTIM,
+    ['unpaid-lunch', 0],
+    ['extra-points', 0],
+  ),
+  // No test on a calm day finds either kind of dual write.
+  ...about(null, 'dual-write', ...NO_VICTIM),
+  ...about(null, 'charge-first', ...NO_VICTIM),
+  // Ten orders a second, for 5 s.
+  ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
+  // Routes take 0.2 s to come back, and the outbox retries every second.
+  ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
+  // One in five is refunded, because the dish is sold out.
+  ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
+  ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
+  // Charged in the 5 s before the cut, and sold out: 10 a second x 5 s x 1/5.
+  ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
+  ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
+  ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
+  // Orders from 40 to 42 s: all three attempts of their charge are delayed, and no attempt of their refund is.
+  // They are 21.8 on average, not 20: the diners start within 7 s and return every 6 s, so orders come in waves.
+  ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
+  ...about('pay-congested', null, ...NO_VICTIM),
+  // The first retry comes after 1 s, and the reply after 1.2 s.
+  ...about('slow-points', 'no-key', ['share-rewarded-twice', 1]),
+  ...about('slow-points', 'no-key-patient', ['extra-points', 0]),
+  ...about('slow-points', null, ['extra-points', 0]),
+];
