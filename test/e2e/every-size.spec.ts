@@ -209,7 +209,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    for (const { scenario } of BUILT_IN_SYSTEMS) {
+    for (const { scenario, scoreboard } of BUILT_IN_SYSTEMS) {
       test(`the case study ${scenario.name} and its panel fit: ${language} @prove`, async ({
         page,
       }) => {
@@ -220,6 +220,8 @@ test.describe('layout at every screen and font size', () => {
           3_000_000,
         );
         await expect(page.locator('.system-story')).toBeVisible();
+        // The map is laid out around the scoreboard, which is loaded on demand.
+        if (scoreboard) await expect(page.locator('.scoreboard')).toBeVisible();
         const found = await atEverySize(page, scenario.name);
         await openPanel(page, 'system');
         found.push(...(await atEverySize(page, `${scenario.name}, its panel`)));
