@@ -82,3 +82,4 @@ export { ruleOf } from './protocol/policy/policy.ts';
 export { branchOf } from './measure/branches.ts';
 export { lagOf, rivalPrimaries } from './measure/replication.ts';
 export type { ReplicationLag } from './measure/replication.ts';
+export { activeRules } from './protocol/policy/config.ts';

@@ -139,6 +139,12 @@ export const loadPanels = catalogueLoader({
   hi: () => import('./panels/hi.ts'),
 });
 
+export const loadPolicyMessages = catalogueLoader({
+  en: () => import('./policy/en.ts'),
+  'hi-Latn': () => import('./policy/hi-latn.ts'),
+  hi: () => import('./policy/hi.ts'),
+});
+
 export const loadPresenterMessages = catalogueLoader({
   en: () => import('./presenter/en.ts'),
   'hi-Latn': () => import('./presenter/hi-latn.ts'),

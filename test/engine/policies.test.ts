@@ -178,6 +178,66 @@ describe('rules', () => {
   });
 });
 
+describe('takeover', () => {
+  const failover: PolicyRule = {
+    id: 'failover',
+    hosts: ['c'],
+    when: { silent: ['a'], silentAfter: ms(1000) },
+    takeover: true,
+    delay: ms(1000),
+  };
+  const withVoters = (members: string[], rules: PolicyRule[], faults: Intervention[]): Run => ({
+    ...runWith({ rules, every: ms(100) }, faults, 'cp'),
+    settings: [{ path: 'services.main.raft.members', value: members }],
+  });
+  const leaders = (run: Simulation) =>
+    HOSTS.filter((_, slot) => run.facts(slot)?.role === 'leader');
+
+  test('a standby takes over from a primary that has crashed, and serves after the delay', () => {
+    const run = until(
+      3.9,
+      withVoters(['a'], [failover], [{ kind: 'crash', at: ms(2000), host: 'a' }]),
+    );
+    expect(run.policyChanges).toMatchObject([{ slot: 2, seen: { silent: [0] } }]);
+    expect(leaders(run)).toEqual([]);
+    run.runUntil(ms(6000));
+    expect(leaders(run)).toEqual(['c']);
+    expect(outcomesAt(run, 2, 4200)).toEqual(new Set(['ok']));
+  });
+
+  test('it does the same if the primary is only cut off, which gives two leaders and loses writes', () => {
+    const run = until(6, withVoters(['a'], [failover], [isolateC(2000), rejoinC(7000)]));
+    expect(leaders(run)).toEqual(['a', 'c']);
+    run.runUntil(ms(9000));
+    expect(leaders(run)).toEqual(['c']);
+    expect(run.measures().lostWrites).not.toEqual([]);
+  });
+
+  test('a leader that is already the only voter does not take over again', () => {
+    const faults = [isolateC(2000), rejoinC(5000), isolateC(6000)];
+    expect(outcomesAt(until(9, withVoters(['a'], [failover], faults)), 2, 4200)).toEqual(
+      new Set(['ok']),
+    );
+  });
+
+  test('a primary goes on alone while the other voter is silent, and then waits for it again', () => {
+    const rules: PolicyRule[] = [
+      { id: 'alone', hosts: ['a'], when: { silent: ['c'] }, takeover: true },
+      { id: 'together', hosts: ['a'], members: ['a', 'c'] },
+    ];
+    const run = until(1.9, withVoters(['a'], rules, [isolateC(2000), rejoinC(4000)]));
+    const voters = () => run.deciders('main', 'k', ['a']);
+    expect(voters()).toEqual([['a', 'c']]);
+    run.runUntil(ms(3900));
+    expect(voters()).toEqual([['a']]);
+    expect(outcomesAt(run, 0, 2600)).toEqual(new Set(['ok']));
+    run.runUntil(ms(6000));
+    expect(voters()).toEqual([['a', 'c']]);
+    expect(run.measures().lostWrites).toEqual([]);
+    expect(run.measures().violations).toEqual([]);
+  });
+});
+
 describe('a policy cannot see the truth', () => {
   const seenBy = (host: number, fault: Intervention, rules: PolicyRule[]) =>
     until(5, runWith({ rules }, [fault])).policyChanges.filter(({ slot }) => slot === host);
@@ -309,6 +369,8 @@ describe('validation', () => {
     [{ id: 'x', when: { silent: 3 } }, 'cp', 'when.silent', { kind: 'out-of-range' }],
     [{ id: 'x', when: { silentAfter: ms(500) } }, 'cp', 'when.silent', { kind: 'missing' }],
     [{ id: 'x', when: { late: 10 } }, 'cp', 'when.late', { kind: 'out-of-range' }],
+    [{ id: 'x', takeover: true }, 'tunable', 'takeover', { parameters: { how: 'no-voters' } }],
+    [{ id: 'x', delay: 5 }, 'cp', 'takeover', { kind: 'missing' }],
     [ALONE, 'cp', 'id', { kind: 'duplicate' }],
   ])('refuses %j in the mode %s', (rule, mode, field, problem) => {
     expect(problemOf(runWith({ rules: [ALONE, rule] }, [], mode))).toMatchObject({

@@ -24,6 +24,12 @@ test('a claimed mean is enforced only once there are a hundred runs', () => {
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
+  adaptive: [
+    'one-way-by-silence',
+    'one-way-slow-by-lateness',
+    'peak-no-hold-by-lateness',
+    'money-by-load',
+  ],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],
   flipkart: ['sale', 'sale-stock-ap', 'crash', 'catalogue', 'cart-cart-lww'],

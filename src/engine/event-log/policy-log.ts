@@ -1,4 +1,5 @@
 /** Keeps every change that a policy made. The event log keeps only its newest lines. */
+import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { PolicyNote } from '../protocol/policy/notes.ts';
@@ -11,17 +12,24 @@ export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
 }
 
 export class PolicyLog implements Observer {
-  changes: readonly PolicyChange[] = [];
+  private list = new ChunkedList<PolicyChange>();
+  /** The replicas at which a rule is in force. */
+  private acting = new Set<Slot>();
+
+  get changes(): readonly PolicyChange[] {
+    return this.list.items;
+  }
 
   noted(time: Micros, slot: Slot, note: { readonly kind: string }): void {
     if (note.kind !== 'policy-changed') return;
     const { rule, seen } = note as PolicyNote;
-    this.changes = [...this.changes, { time, slot, rule, seen }];
+    this.list.push({ time, slot, rule, seen });
+    if (rule) this.acting.add(slot);
+    else this.acting.delete(slot);
   }
 
   crashed(time: Micros, slot: Slot): void {
-    if (this.changes.findLast((change) => change.slot === slot)?.rule)
-      this.changes = [...this.changes, { time, slot, rule: null, seen: null }];
+    if (this.acting.delete(slot)) this.list.push({ time, slot, rule: null, seen: null });
   }
 
   stepped(time: Micros, slot: Slot, { kind }: { readonly kind: string }): void {
@@ -30,7 +38,8 @@ export class PolicyLog implements Observer {
 
   clone(): PolicyLog {
     const copy = new PolicyLog();
-    copy.changes = this.changes;
+    copy.list = this.list.clone();
+    copy.acting = new Set(this.acting);
     return copy;
   }
 }

@@ -41,7 +41,10 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
  * The same run under another mode or strategy. A strategy sets its own mode, and replaces any of the run's
  * settings that touch the same fields.
  */
-export function otherRun({ strategy, mode }: OtherRun, { run, scenario }: Simulation): Run {
+export function otherRun(
+  { strategy, mode }: OtherRun,
+  { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
+): Run {
   const { mode: _, ...rest } = run;
   if (strategy === undefined) return { ...rest, ...(mode && { mode }) };
   const { strategies = {} } = scenario;

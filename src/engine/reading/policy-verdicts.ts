@@ -5,6 +5,7 @@
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
+import { hasPolicy } from '../scenario/policies.ts';
 import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
@@ -37,11 +38,11 @@ export const countOscillations = (changes: readonly PolicyChange[]): number =>
     ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
   ).length;
 
-/** When each request that the replica left unanswered was invoked, ascending. */
+/** When each request that the replica left unanswered was invoked, ascending. No policy can act while it is down. */
 const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
   run.history
     .filter((one) => one.replica === replica && one.service === service)
-    .filter((one) => one.outcome !== null && !isServed(one))
+    .filter((one) => one.outcome !== null && !isServed(one) && one.why !== 'replica-down')
     .map(({ invokedAt }) => invokedAt);
 
 function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] {
@@ -58,7 +59,8 @@ export function countVerdicts(
   run: Simulation,
   companion: Simulation,
   { verdict, ...filter }: Parameters['policyVerdicts'],
-): number {
+): number | null {
+  if (!Object.values(run.scenario.services).some(hasPolicy)) return null;
   let count = 0;
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);

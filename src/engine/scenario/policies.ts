@@ -59,7 +59,8 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   if (level && !record.withLevels) return { field: level, how: 'no-levels' } as const;
   if (level && (isSerial(rule.read) || isSerial(rule.write) || serialLevelIn(service, mode)))
     return { field: level, how: 'serial-policy' } as const;
-  if (rule.members && !record.hasVoters) return { field: 'members', how: 'no-voters' } as const;
+  const voters = (['takeover', 'members'] as const).find((field) => rule[field]);
+  if (voters && !record.hasVoters) return { field: voters, how: 'no-voters' } as const;
   return null;
 }
 
@@ -95,6 +96,7 @@ function checkRule(rule: PolicyRule, hosts: readonly string[], path: string) {
     const parameters = { expected: `<=${hosts.length - 1}`, received: silent };
     return refused('out-of-range', `${path}.when.silent`, parameters);
   }
+  if (rule.delay !== undefined && !rule.takeover) return refused('missing', `${path}.takeover`);
   return silentAfter !== undefined && silent === undefined
     ? refused('missing', `${path}.when.silent`)
     : null;

@@ -94,7 +94,7 @@ const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend',
 const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
   activeRules(is.policy).some(
     (rule) =>
-      (rule.read ?? rule.write) !== undefined &&
+      (rule.read ?? rule.write ?? rule.takeover) !== undefined &&
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 

@@ -51,7 +51,7 @@ export interface Try {
 }
 
 /**
- * Converts a scripted demo to the earlier release's format. Steps that change settings did not exist there and are
+ * Converts a scripted demo to the earlier release's format. Steps that change settings or compare did not exist there and are
  * left out.
  */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
@@ -60,7 +60,7 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
   look: host!,
   sight: view!,
   steps: steps.flatMap(({ after, action, say, pause }): Step[] => {
-    if (action?.kind === 'settings') return [];
+    if (action?.kind === 'settings' || action?.kind === 'compare') return [];
     const deed: ReleasedAction =
       action?.kind === 'mode' ? { kind: 'rule', mode: action.mode } : (action ?? { kind: 'watch' });
     return [

@@ -1,3 +1,4 @@
+import { ADAPTIVE } from './adaptive/index.ts';
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
 import { FLIPKART } from './flipkart/index.ts';
@@ -24,6 +25,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   DELIVERY,
   FLIPKART,
   MICROSERVICES,
+  ADAPTIVE,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

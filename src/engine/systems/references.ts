@@ -255,6 +255,8 @@ class Checker {
     const set = (settings: readonly Setting[], field: string) =>
       change({ settings: [...state.run.settings, ...settings] }, field);
     if (action.kind === 'repair' || action.kind === 'speed') return null;
+    if (action.kind === 'compare')
+      return among('strategy', action.strategy, this.strategies, `${path}.strategy`);
     if (action.kind === 'mode') return change({ mode: action.mode }, 'mode');
     if (action.kind === 'strategy') return set([{ path: 'strategy', value: action.name }], 'name');
     if (action.kind === 'settings') return set(action.settings, 'settings');

@@ -131,6 +131,7 @@ const pageActions: { [A in PageAction as A['kind']]: Of<A> } = {
     kind: v.literal('settings'),
     settings: listSchema(setting, LIMITS.settings, 1),
   }),
+  compare: v.strictObject({ kind: v.literal('compare'), strategy: word }),
   speed: v.strictObject({ kind: v.literal('speed'), factor: number(0.001, 100) }),
 };
 const action = v.variant('kind', [

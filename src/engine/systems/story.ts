@@ -16,6 +16,8 @@ export type Action =
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
+  /** Shows the run side by side with the same run under this strategy. */
+  | { readonly kind: 'compare'; readonly strategy: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
   | { readonly kind: 'speed'; readonly factor: number };
 

@@ -270,6 +270,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.policy.rules[].refuse': 'The replica refuses every client request.',
   'services.*.policy.rules[].members':
     'The replica asks for these voters when the entry comes into force. Raft only.',
+  'services.*.policy.rules[].takeover':
+    'The replica makes itself the leader when the entry comes into force, with members or alone. Raft only.',
+  'services.*.policy.rules[].delay': 'From a takeover until the new leader serves. Default 0.',
   'services.*.checks.first': 'From Pending to the first check.',
   'services.*.checks.pause': 'From the first check to the second.',
   'services.*.checks.growth': 'Each further pause is so many times the one before.',

@@ -44,6 +44,8 @@ export const en = {
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
   kept: { anywhere: 'Replicas (N)', 'every-region': 'Replicas per region' },
   keptWhere: (p: { key: string }) => `Each key has its own N replicas. Shown: those of “${p.key}”.`,
+  policy:
+    'This holds only while no policy acts. This service has one, so replicas may be at other levels or refuse.',
   fewest:
     'Set R and W as a number or as a consistency level, such as QUORUM. The network decides which replicas answer first; the picture shows the smallest overlap.',
   replays:

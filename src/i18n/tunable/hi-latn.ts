@@ -46,6 +46,8 @@ export const hiLatn: TunableMessages = {
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
   kept: { anywhere: 'Replicas (N)', 'every-region': 'Har region mein replicas' },
   keptWhere: (p) => `Har key ke apne N replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
+  policy:
+    'Yeh tabhi sach hai jab policy kuch na kare. Is service mein policy hai, isliye replicas kisi aur level par ho sakte hain ya mana kar sakte hain.',
   fewest:
     'R aur W ke liye number chuniye, ya QUORUM jaisa consistency level. Kaun se replicas pehle jawab denge, yeh network tay karta hai; upar sabse chhota overlap dikhaya hai.',
   replays:

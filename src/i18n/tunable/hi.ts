@@ -43,6 +43,8 @@ export const hi: TunableMessages = {
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
   kept: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
   keptWhere: (p) => `हर key के अपने N replica होते हैं। यहाँ “${p.key}” के दिखाए हैं।`,
+  policy:
+    'यह तभी सच है जब policy कुछ न करे। इस सर्विस में policy है, इसलिए replica किसी और level पर हो सकते हैं या मना कर सकते हैं।',
   fewest:
     'R और W के लिए नंबर चुनिए, या QUORUM जैसा consistency level। कौन-से replica पहले जवाब देंगे, यह नेटवर्क तय करता है; ऊपर सबसे छोटा overlap दिखाया है।',
   replays: 'नंबर बदलने पर वही रिक्वेस्ट और कट शुरू से फिर चलते हैं, इसलिए अब तक मिले जवाब बदल सकते हैं।',

@@ -89,7 +89,7 @@ export const QueueTag = memo(function QueueTag(props: {
   );
 });
 
-export type Tone = 'plain' | 'wait' | 'bad';
+export type Tone = 'plain' | 'active' | 'wait' | 'bad';
 
 export const textTagSize = (layout: Scale, text: string): ViewportSize => ({
   width: textWidth(text, tagType(layout)) + 0.3 * tagHeight(layout),

@@ -26,6 +26,7 @@ export function policySentence(
   const action = listed([
     level !== '' && text.level({ level }),
     rule?.refuse && text.refuses,
+    rule?.takeover && text.takesOver,
     rule?.members && text.members({ others: parts.replicas(rule.members) }),
   ]);
   return text.changed({ place: parts.place, seen, action: action || text.returns });

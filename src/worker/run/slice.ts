@@ -151,6 +151,9 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
   return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
 }
 
+/** Bounds the size of a summary under a policy that oscillates. */
+const POLICY_CHANGES = 2000;
+
 /** Fields that change with every message. Excluded from `sliceKey`, or every summary would count as changed. */
 const VOLATILE_FIELDS = [
   'time',
@@ -237,6 +240,9 @@ export function takeSlice(
     groups,
     ...refusingIn(simulation, scenario, groups),
     ...skippedOf(simulation),
+    ...(focus.settings.policy && {
+      policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
+    }),
     switched: mode === mainService(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = phoneKeyOf(scenario, focus, client);

@@ -19,7 +19,7 @@ import type {
   SessionStatus,
   Verdict,
 } from '../../engine/index.ts';
-import type { FlowsSeen } from '../../engine/internal.ts';
+import type { FlowsSeen, PolicyChange } from '../../engine/internal.ts';
 import type { ShownPeriod } from './metrics.ts';
 import type { StockSales } from './sold.ts';
 
@@ -135,6 +135,8 @@ export interface RunSummary extends Holdings {
   readonly groups: readonly Group[];
   /** By host, the requests that its replica must refuse for lack of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
+  /** The latest changes that policies have made. Undefined unless the service being viewed has one, on or off. */
+  readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
   /** The current mode if it was switched mid-run, otherwise null. */

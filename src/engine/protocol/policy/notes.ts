@@ -1,4 +1,4 @@
-import type { ReplicaId } from '../../model.ts';
+import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
 /** What a replica saw when it evaluated its rules. A signal that none of them uses is absent. */
@@ -15,6 +15,8 @@ export interface RuleInForce {
   readonly write?: ConsistencyLevelName | number;
   readonly refuse?: true;
   readonly members?: readonly ReplicaId[];
+  readonly takeover?: true;
+  readonly delay?: Micros;
 }
 
 /** Another rule has come into force at a replica. With `rule` null, the service's own settings apply again. */

@@ -70,6 +70,25 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
   return true;
 }
 
+/** What an operator would send to the protocol for the rule that has just come into force, if anything. */
+function commandFor(
+  protocol: Protocol<ProtocolTypes>,
+  state: State,
+  now: Micros,
+  steady: Micros,
+): Input<ProtocolTypes> | undefined {
+  const { self, rule } = state.policy;
+  const order = Math.max(1, steady);
+  if (!rule?.takeover)
+    return rule?.members && { kind: 'configure', now, steady, members: rule.members, order };
+  const members = [...new Set([self, ...(rule.members ?? [])])].sort((a, b) => a - b);
+  if (protocol.facts(state).role !== 'leader')
+    return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0, order };
+  if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
+  // A leader that goes on without the others stays in office, and yields to any of them that takes over.
+  return { kind: 'takeover', now, steady, members, delay: 0, order: 0 };
+}
+
 export function createPolicyWrapper(
   inner: Protocol<ProtocolTypes>,
   settings: PolicySettings,
@@ -128,9 +147,10 @@ export function createPolicyWrapper(
     } else if (input.kind === 'timeout' && input.timer === 'health-check') {
       return sendHealthChecks(policy, config, out);
     } else if (input.kind === 'timeout' && input.timer === 'policy') {
-      const members = evaluate(policy, config, steady, out) && policy.rule?.members;
-      if (!members) return;
-      passed = { kind: 'configure', now, steady, members, order: Math.max(1, steady) };
+      const command =
+        evaluate(policy, config, steady, out) && commandFor(inner, state, now, steady);
+      if (!command) return;
+      passed = command;
     }
     inner.step(state, passed, configUnder(policy.rule, base), monitored(policy, steady, out));
   }

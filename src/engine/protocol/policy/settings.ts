@@ -38,6 +38,9 @@ export interface PolicyRule {
   refuse?: true;
   /** Asks for these voters when the rule comes into force, as the intervention `members` does. */
   members?: string[];
+  /** Takes over when the rule comes into force, with `members` or alone, and serves after `delay`. */
+  takeover?: true;
+  delay?: Micros;
 }
 
 export interface PolicySettings {
@@ -73,6 +76,8 @@ const rule = v.strictObject({
   write: optional(levelOrCount),
   refuse: optional(v.literal(true)),
   members: optional(hosts),
+  takeover: optional(v.literal(true)),
+  delay: optional(micros(0, LIMITS.timer)),
 });
 
 export const policySchema = v.strictObject({

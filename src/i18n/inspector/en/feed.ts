@@ -216,6 +216,7 @@ const written = (it: ValueNounsEn) => ({
       level: (p: { level: string }) => `switches to ${p.level}`,
       refuses: 'refuses its clients',
       members: (p: { others: string }) => `asks for the voters ${p.others}`,
+      takesOver: 'takes over',
       returns: 'returns to the service’s own settings',
     },
     cut: (p: { cables: string }) => `Cut: ${p.cables}.`,

@@ -189,6 +189,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       level: (p) => `${p.level} par chalta hai`,
       refuses: 'apne clients ko mana karta hai',
       members: (p) => `${p.others} ko voters banane ko kehta hai`,
+      takesOver: 'takeover karta hai',
       returns: 'service ki apni settings par lautta hai',
     },
     healed: (p) => `Cable repair hui: ${p.cables}.`,

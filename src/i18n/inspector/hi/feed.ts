@@ -180,6 +180,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       level: (p) => `${p.level} पर चलता है`,
       refuses: 'अपने क्लाइंट को मना करता है',
       members: (p) => `${p.others} को voter बनाने को कहता है`,
+      takesOver: 'takeover करता है',
       returns: 'सर्विस की अपनी सेटिंग पर लौटता है',
     },
     healed: (p) => `केबल रिपेयर हुई: ${p.cables}।`,

@@ -6,11 +6,14 @@ import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { runUnder } from '../../base/compare-modes.ts';
 import { useComparedChoices } from '../../base/controls.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useLazy } from '../../base/lazy.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
+
+const loadTryBar = () => import('../system/try-bar.tsx');
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 
@@ -26,6 +29,12 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
+  const tryId = useScreen(({ showing }) => showing?.id);
+  const isTry = tryId !== undefined;
+  const usesPhones = shell.system?.record.tries
+    ?.find(({ id }) => id === tryId)
+    ?.steps.some(({ action }) => action?.kind === 'invoke');
+  const tryBar = useLazy(isTry ? loadTryBar : null);
   // The presentation remote steps through the events of the first run only, so its caption names that run.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name winners only if the runs have the same interventions and seed; otherwise a difference may not be due to
@@ -42,14 +51,21 @@ export function ComparisonHeader(props: {
     actions.compare([...beside, runUnder(here, choices, option)]);
   };
   const isHeadline = stepCaption === null && headline !== null;
+  const caption = isTry || stepCaption === null ? stepCaption : `${first}: ${stepCaption}`;
   return (
     <header className="lanes-head">
       <h1 id="lanes-title">{text.title}</h1>
-      <p className="lanes-lead" data-headline={isHeadline ? '' : undefined}>
-        {stepCaption === null ? (headline ?? text.means(differ)) : `${first}: ${stepCaption}`}
+      <p
+        className="lanes-lead"
+        data-headline={isHeadline ? '' : undefined}
+        data-try={isTry ? (usesPhones ? 'phones' : 'maps') : undefined}
+        aria-live={isTry ? 'polite' : undefined}
+      >
+        {caption ?? headline ?? text.means(differ)}
       </p>
       {children}
-      {comparedRuns.length + 1 < MAX_SYSTEMS && (
+      {isTry && tryBar && <tryBar.TryBar />}
+      {!isTry && comparedRuns.length + 1 < MAX_SYSTEMS && (
         <button type="button" className="button quiet only-wide" onClick={add}>
           {text.add}
         </button>

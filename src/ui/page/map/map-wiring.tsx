@@ -29,10 +29,12 @@ const loadHighlight = async () => (await import('../../map/look-here.tsx')).high
 
 const loadTraffic = () => import('./traffic.tsx');
 
+const loadPolicyChart = () => import('../../panels/policy/policy-chart.tsx');
+
 const loadServiceSigns = () => import('./service-signs.ts');
 
 const hasTraffic = ({ scenario, slice }: State): boolean =>
-  (slice.flows ?? slice.contributions) !== undefined ||
+  (slice.flows ?? slice.policyChanges ?? slice.contributions) !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
 
@@ -74,6 +76,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const { phone, tethers, reserved } = useMapSurroundings(place, state.openingStep);
   const tied = useTethers(place, tethers);
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
+  const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
+  const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
   const hold = (drawing: boolean): void => {
     screen.setState({ drawing });
@@ -137,6 +141,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         }
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
+      {hasPolicy && policy && <policy.RecentPolicy />}
       {state.openingStep === null && <SignsNote short={phone || room} />}
       {state.openingStep === null && <LegendButton />}
     </div>

@@ -14,7 +14,7 @@ import type { MapLayout, ViewportSize } from '../../../render/layout.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../../render/tags.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp, useMessages } from '../../base/context.ts';
+import { useApp, useShell } from '../../base/context.ts';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
 import type { TrafficProps } from '../../map/map-stage.tsx';
 import { AS_IMAGE } from '../../map/roles.ts';
@@ -24,6 +24,7 @@ import { TrackPlace } from '../track/track-place.tsx';
 import { dataTags, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
+import { policyTags } from './policy-tags.ts';
 
 class LastEnded {
   readonly of: (OperationRecord | undefined)[] = [];
@@ -154,7 +155,8 @@ function usePlaces(
 
 export function MapTraffic(props: TrafficProps) {
   const { layout, signs } = props;
-  const words = useMessages();
+  const { words, system } = useShell();
+  const mode = useApp((state) => state.mode);
   const speech = useFlowWords();
   const scenario = useApp((state) => state.scenario);
   const slice = useApp((state) => state.slice);
@@ -164,7 +166,10 @@ export function MapTraffic(props: TrafficProps) {
   // A small map of multi-step payments has no room to draw queues as boxes, so a long queue is shown as a text
   // badge.
   const queued = isSmall && isFlow ? [] : [...queues.keys()];
-  const texts = (speech ? dataTags(speech, slice, signs, isSmall) : []).map((tag) => ({
+  const texts = [
+    ...policyTags({ scenario, slice, mode }, system?.text, signs, isSmall),
+    ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
+  ].map((tag) => ({
     ...tag,
     host:
       signs.find((sign) => [sign, ...(sign.copies ?? [])].some(({ host }) => host === tag.host))

@@ -95,7 +95,7 @@ function CurrentTry({ says, tries }: Props) {
 }
 
 /** Shows a scripted demo's text in the page's main caption, then its closing text with a button for the next demo. */
-function TryCaption({ says, tries }: Props) {
+export function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;
   const said = useSaid();

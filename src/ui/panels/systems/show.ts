@@ -2,7 +2,7 @@
  * "Show me": plays a scripted demo on a fresh run, using the normal user actions, and pauses at its closing text.
  * Undo or opening another run ends it early.
  */
-import { isSameRunPart } from '../../../engine/internal.ts';
+import { isSameRunPart, otherRun } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -37,6 +37,8 @@ export function show({ app, screen }: Led, one: Try): void {
   actions.openPanel(null);
   const { id, from, steps, view, host = null } = one;
   const keepOne = asOneStep(app, actionsOf(steps));
+  const compares = actionsOf(steps).some(({ kind }) => kind === 'compare');
+  if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
   const until = from + (steps.at(-1)?.after ?? 0) + STAYS;
   const { slice } = store.getState();
   let [captioned, done] = [-1, 0];
@@ -184,12 +186,21 @@ function offerAgain({ app, screen }: Led, action: Action): void {
   if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
 }
 
+/** Waits for the try's earlier actions, so that the compared run has their settings too. */
+function compareWith({ store, actions }: App, strategy: string): void {
+  actions.afterActions(() => {
+    const state = store.getState();
+    actions.compare([{ run: otherRun({ strategy }, state), parked: [] }]);
+  });
+}
+
 function perform(led: Led, action: Action): void {
   const { actions } = led.app;
   offerAgain(led, action);
   if (action.kind === 'mode') actions.setMode(action.mode);
   else if (action.kind === 'strategy') actions.tune([{ path: 'strategy', value: action.name }]);
   else if (action.kind === 'settings') actions.tune(action.settings);
+  else if (action.kind === 'compare') compareWith(led.app, action.strategy);
   else if (action.kind === 'repair') actions.repairAll();
   else if (action.kind === 'speed') actions.setSpeed(action.factor);
   else actions.intervene(action);

@@ -6,6 +6,8 @@ import { exactMoment, moment, wholeSeconds } from '../../../i18n/format.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
+import { PolicyChanges } from '../policy/policy-changes.tsx';
+import { PolicyChart } from '../policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-tree.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
@@ -44,6 +46,7 @@ function Timeline() {
   const futures = useMemo(() => branchTree(run, frontier, branches), [run, frontier, branches]);
   const span = timelineSpan(Math.max(...futures.map(({ until }) => until)));
   const moments = useApp(useShallow(interventionTimes));
+  const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
   const [folding, setFolding] = useState(true);
   const folded = useMemo(() => foldedScale(span, moments), [span, moments]);
   const even = useMemo(() => evenScale(span), [span]);
@@ -65,8 +68,10 @@ function Timeline() {
           </label>
         )}
         <StepRows scale={scale} />
+        {hasPolicy && <PolicyChart from={0} x={scale.x} />}
         <BranchTree futures={futures} scale={scale} />
       </div>
+      <PolicyChanges />
       <BranchComparison futures={futures} />
       <TimelineInterventions />
     </Panel>

@@ -2,7 +2,8 @@
  * The quorum settings panel of the Tunable mode: N, R and W, their consequences, and the mode's other settings. A
  * change replays the same interventions up to the current time.
  */
-import { isSerial } from '../../../engine/internal.ts';
+import { hasPolicy, isSerial } from '../../../engine/internal.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../engine/index.ts';
@@ -36,6 +37,7 @@ export function TunablePanel() {
 function Tunable() {
   const text = useTunableWords();
   const tuner = useTuner();
+  const adapts = useApp(({ scenario }) => hasPolicy(focusOf(scenario).settings));
   if (tuner === null || isVoted(tuner.tunable.rule)) {
     return (
       <Panel title={text.title}>
@@ -54,6 +56,7 @@ function Tunable() {
         <p className="panel-lead" aria-live="polite">
           {serial ? text.serial[serial] : quorumOverlapText(text, agreement)}
         </p>
+        {adapts && <p className="not-yet">{text.policy}</p>}
         <div className="levels">
           <LevelControl tuner={tuner} field="write" />
           <LevelControl tuner={tuner} field="read" />

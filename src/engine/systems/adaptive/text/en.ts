@@ -1,0 +1,115 @@
+export const text = {
+  // Story: name, tries and endings.
+  name: 'Adaptive consistency',
+  about:
+    'A policy lowers the consistency level when a replica sees trouble. It can be right, needless, late, blind or oscillating.',
+  summary:
+    'Nine replicas keep a shop’s prices. Shoppers grow from 52 to 80 at 12 s, and to 120 at 24 s. Each replica follows a policy, and sees only its own load and messages. Every change is judged against the same run at fixed QUORUM. A simplified model, not affiliated with any shop.',
+  why: 'Tonight everybody shops. You are asleep, and the replicas follow the policy that you wrote yesterday.',
+  'try.peak': 'A policy saves the Diwali peak',
+  'try.peak.see': 'One run follows the load; the other stays at QUORUM.',
+  'try.peak.1': 'The peak: 300 requests a second, half of them in Mumbai.',
+  'try.peak.2': 'Mumbai sees its load and drops to ONE. At fixed QUORUM its queues overflow.',
+  'try.needless': 'Needless: one replica crashes',
+  'try.needless.see': 'The policy lowers the level if any replica is silent.',
+  'try.needless.1': 'One replica is down, and the other eight drop to LOCAL_QUORUM.',
+  'try.needless.2': 'QUORUM needs only 5 of 9, and answers just as many without the policy.',
+  'try.blind': 'Blind: Delhi’s messages are lost',
+  'try.blind.see': 'The same policy, in a one-way partition.',
+  'try.blind.1':
+    'Mumbai and Bengaluru miss Delhi and lower their level, though they have a quorum.',
+  'try.blind.2': 'Delhi answers nobody. But it hears everybody, so its policy sees nothing wrong.',
+  'try.late': 'Late: it looks only every 5 s',
+  'try.late.see': 'The same fault. Now the policy watches for late replies.',
+  'try.late.1': 'Delhi’s requests time out. Its policy is not due to look until 5 s.',
+  'try.late.2': 'Now Delhi drops to LOCAL_QUORUM and answers. Nobody else sees its writes.',
+  'try.oscillating': 'Oscillating: no hold time',
+  'try.oscillating.see': 'The peak again. The policy may change every second.',
+  'try.oscillating.1': 'Replies are late, so replicas lower their level. That empties the queues.',
+  'try.oscillating.2': 'With the reason gone they return to QUORUM, and the queues fill again.',
+  'end.peak':
+    'At the peak Mumbai answered {mumbai-at-peak} with the policy, and {quorum-at-peak} without. Stale reads: {stale} against {quorum-stale}.',
+  'end.needless':
+    '{needless|change was|changes were} needless: {answered} answered with the policy, {quorum-answered} without. Stale reads: {stale} against {quorum-stale}.',
+  'end.blind':
+    '{blind|replica was|replicas were} blind: Delhi answered {delhi-one-way} with the policy, {quorum-delhi} without. Elsewhere {needless|change was|changes were} needless.',
+  'end.late':
+    '{late|change|changes} came late, after {delhi-unanswered|request|requests} had failed in Delhi. It answered {delhi-one-way} with the policy, {quorum-delhi} without.',
+  'end.oscillating':
+    '{oscillating} of {changes} changes were oscillations. Mumbai answered {mumbai-at-peak} at the peak, against {quorum-at-peak} without the policy.',
+  'end.changes':
+    '{changes|change|changes}: {needless} needless, {late} late. With the policy {answered} answered and {stale} stale; at fixed QUORUM {quorum-answered} and {quorum-stale}.',
+  'end.no-change': 'No replica has changed its level so far. Stale reads: {stale}.',
+  'said.1': '“Adaptive consistency raises availability from 97.8% to 99.2%.”',
+  'measured.1':
+    'That depends on the load, and leaves out stale reads. This run: {answered} and {stale} stale. At fixed QUORUM: {quorum-answered} and {quorum-stale}.',
+  'said.2': '“The system detects a partition and adapts.”',
+  'measured.2':
+    'A replica sees only silence and delay, never a partition. Level changes in this run: {changes}, of which in Delhi: {delhi-changes}.',
+  'said.3': '“Under peak load, use ONE for payments too.”',
+  'measured.3':
+    'Two payments can then spend one balance, as they can at QUORUM. Money needs Raft or SERIAL, and a policy cannot lower those. Stale reads in this run: {stale}.',
+
+  // Controls: choices, sliders and readings.
+  choices: 'Policy',
+  'choice.by-load': 'Load policy',
+  'choice.by-load.gloss': '28/s: LOCAL_QUORUM; 40/s: ONE',
+  'choice.by-lateness': 'Lateness policy',
+  'choice.by-lateness.gloss': 'LOCAL_QUORUM if 10% of replies are late',
+  'choice.by-silence': 'Silence policy',
+  'choice.by-silence.gloss': 'LOCAL_QUORUM if a replica is silent',
+  'choice.quorum': 'Fixed QUORUM',
+  'choice.quorum.gloss': 'No policy; 5 of the 9 replicas',
+  'choice.local-quorum': 'Fixed LOCAL_QUORUM',
+  'choice.local-quorum.gloss': 'No policy; 2 of this city’s 3 replicas',
+  'choice.one': 'Fixed ONE',
+  'choice.one.gloss': 'No policy; 1 of the 9 replicas',
+  'slider.hold': 'Hold time',
+  'slider.hold.ten': 'Hold 10 s',
+  'slider.hold.ten.gloss': 'At least 10 s between two changes',
+  'slider.hold.none': 'No hold',
+  'slider.every': 'Evaluation',
+  'slider.every.one': 'Every second',
+  'slider.every.five': 'Every 5 s',
+  'variant.peak': '30 s of peak load',
+  'variant.peak-no-hold': 'peak load, no hold time',
+  'variant.storm': 'a storm of 30 s',
+  'variant.storm-datagrams': 'a storm, no retransmission',
+  'variant.mixed': 'Mumbai writes at ONE, the others read at QUORUM',
+  'variant.mixed-storm': 'Mumbai writes at ONE, in a storm without retransmission',
+  'variant.one-way': 'Delhi’s messages are lost',
+  'variant.one-way-slow': 'Delhi’s messages are lost, evaluation every 5 s',
+  'variant.money': 'two payments at the peak',
+  'variant.money-quiet': 'two payments',
+  'reading.needless': 'Needless changes',
+  'reading.needless.gloss':
+    'A replica lowered its level, though at fixed QUORUM it answered everybody for the next 5 s.',
+  'reading.late': 'Late changes',
+  'reading.late.gloss':
+    'A replica lowered its level when its requests had been failing for 2 s or more, as at fixed QUORUM.',
+  'reading.blind': 'Blind replicas',
+  'reading.blind.gloss':
+    'Their requests failed for 5 s or more, as at fixed QUORUM, and the policy did nothing.',
+  'reading.oscillating': 'Oscillations',
+  'reading.oscillating.gloss': 'Changes that were at least a replica’s third within 10 s.',
+  'reading.changes': 'Level changes',
+  'reading.answered': 'Availability',
+  'reading.mumbai-answered': 'Availability in Mumbai',
+  'reading.mumbai-at-peak': 'Availability in Mumbai at the peak',
+  'reading.in-storm': 'Availability during the storm',
+  'reading.delhi-one-way': 'Availability in Delhi',
+  'reading.delhi-later': 'Availability in Delhi from 4 s after the fault',
+  'reading.others-one-way': 'Availability outside Delhi',
+  'reading.stale': 'Stale reads',
+  'reading.stale-share': 'Share of reads that are stale',
+  'reading.fewer-stale': 'Fewer stale reads than at fixed ONE',
+  'reading.most-changes': 'Most changes at a Mumbai replica',
+  'reading.late-in-delhi': 'Late changes in Delhi',
+  'reading.double-spends': 'Double spends',
+
+  // Map and phones.
+  'value.shop.price': '₹#',
+  'read.shop.price': 'Look up',
+  'write.shop.price': 'Set ₹#',
+  'noun.shop.price': 'price change|price changes',
+};

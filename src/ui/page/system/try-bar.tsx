@@ -1,0 +1,31 @@
+/** The caption and the button of a try that plays side by side, where the map's story card is not shown. */
+import { loadGallery } from '../../../i18n/catalogues.ts';
+import { useScreen, useShell } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { hurry } from '../../panels/systems/show.ts';
+import { TryCaption } from './story.tsx';
+
+export function TryBar() {
+  const { app, system } = useShell();
+  const says = useLazy(loadGallery);
+  const isRoom = useScreen(({ room }) => room);
+  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  const next = useScreen(({ captionButton }) => captionButton);
+  // Presenter view steps through the demonstrations with its own key and sets its own caption.
+  if (!says || isRoom) return null;
+  return (
+    <>
+      <TryCaption says={says} tries={system?.record.tries ?? []} />
+      {(isPlaying || next) && (
+        <button
+          type="button"
+          className="button lanes-try"
+          aria-label={isPlaying ? says.skip : next?.name}
+          onClick={() => (isPlaying ? hurry(app) : next?.press())}
+        >
+          {isPlaying ? says.skip : next?.label}
+        </button>
+      )}
+    </>
+  );
+}

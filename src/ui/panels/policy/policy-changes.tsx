@@ -1,0 +1,46 @@
+/** Lists a policy's latest changes, with what each replica saw. */
+import { lineOfNote } from '../../../engine/index.ts';
+import { loadPolicyMessages } from '../../../i18n/catalogues.ts';
+import { moment } from '../../../i18n/format.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { sentenceOf } from '../../text/sentence.ts';
+import { useTimelineText } from '../../text/time-kit.ts';
+import './policy-chart.css';
+
+/** Earlier changes appear when the playhead moves back. */
+const LISTED = 6;
+
+export function PolicyChanges() {
+  const says = useLazy(loadPolicyMessages);
+  const { feed } = useTimelineText();
+  const { look } = useActions();
+  const changes = useApp(({ slice }) => slice.policyChanges);
+  if (!says || !changes) return null;
+  const latest = changes
+    .filter(({ seen }) => seen !== null)
+    .slice(-LISTED)
+    .toReversed();
+  return (
+    <section aria-labelledby="time-policy">
+      <h3 id="time-policy">{says.latest}</h3>
+      {latest.length === 0 && <p className="second">{says.none}</p>}
+      <ul className="plain-list policy-changes">
+        {latest.map(({ time, slot, rule, seen }) => {
+          const note = { kind: 'policy-changed', rule, seen };
+          return (
+            <li key={`${time} ${slot}`}>
+              <button type="button" className="link" onClick={() => look(time)}>
+                {moment(time)}
+              </button>
+              {sentenceOf(
+                feed,
+                lineOfNote({ time, slot, note }, () => undefined),
+              )}
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

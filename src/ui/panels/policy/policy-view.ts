@@ -1,0 +1,74 @@
+/** What the map and the timeline show of the policy of the service in view. */
+import { resolveServiceInMode } from '../../../engine/index.ts';
+import type { Micros } from '../../../engine/index.ts';
+import { SECOND, activeRules, isServed } from '../../../engine/internal.ts';
+import type { PolicyChange, RuleInForce, SystemText } from '../../../engine/internal.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { currentMode, isVoted } from '../../../store/run/main-service.ts';
+import type { State } from '../../../store/state/state.ts';
+import { ruleLevels } from '../../text/policy-sentence.ts';
+import { slotsOf } from '../../text/slots.ts';
+
+type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
+type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
+
+/**
+ * Returns a function that names what a replica does under a rule: its levels, or else the rule's name. Without a rule
+ * that is the service's own levels, or '' if it has none.
+ */
+export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
+  const { service, settings } = focusOf(state.scenario);
+  const mode = currentMode(state);
+  const own = resolveServiceInMode(service, settings, mode);
+  return (rule) => {
+    if (rule && (rule.read ?? rule.write) === undefined)
+      return text[`policy.${rule.id}`] ?? rule.id;
+    if (isVoted(mode)) return '';
+    return ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write });
+  };
+}
+
+/** The distinct names of the rules that are turned on, from the last rule to the first. */
+export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
+  ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
+];
+
+/** Each replica of the service in view, with the changes that its policy has made. */
+export function policyReplicas({ scenario, slice }: Shown) {
+  const { service, settings } = focusOf(scenario);
+  return slotsOf(scenario, service).map((slot, replica) => {
+    const host = settings.hosts[replica]!;
+    const site = scenario.hosts.find(({ id }) => id === host)!.site;
+    const place = scenario.sites.find(({ id }) => id === site)!.region ?? site;
+    const changes = slice.policyChanges?.filter((change) => change.slot === slot) ?? [];
+    return { replica, host, place, changes };
+  });
+}
+
+/** The periods from `from` to `to` in which a rule was in force. */
+export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: Micros) =>
+  changes.flatMap(({ time, rule }, index) => {
+    const end = changes[index + 1]?.time ?? to;
+    return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
+  });
+
+/** The finished requests to these replicas, by the second from `from` on in which they were invoked. */
+export function requestsBySecond(
+  { scenario, slice: { operations } }: Shown,
+  replicas: readonly number[],
+  from: Micros,
+) {
+  const { service } = focusOf(scenario);
+  const seconds = new Map<Micros, { all: number; unanswered: number }>();
+  for (let index = operations.length - 1; index >= 0; index--) {
+    const one = operations[index]!;
+    if (one.invokedAt < from) break;
+    if (!one.outcome || one.service !== service || !replicas.includes(one.replica)) continue;
+    const second = one.invokedAt - (one.invokedAt % SECOND);
+    const counts = seconds.get(second) ?? { all: 0, unanswered: 0 };
+    counts.all++;
+    if (!isServed(one)) counts.unanswered++;
+    seconds.set(second, counts);
+  }
+  return [...seconds].map(([time, counts]) => ({ time, ...counts }));
+}
