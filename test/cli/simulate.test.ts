@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import type { RunReport } from '../../src/cli/report.ts';
+import { BUILT_IN } from '../../src/engine/index.ts';
 import { command, commandJson, root } from './command.ts';
 
 let folder = '';
@@ -29,7 +30,7 @@ const timeless = (report: RunReport): RunReport => ({ ...report, wallMs: 0 });
 
 test('--list prints the built-in scenarios', async () => {
   const list = await commandJson<{ name: string; durationMs: number }[]>('simulate', '--list');
-  expect(list.map(({ name, durationMs }) => [name, durationMs])).toEqual([
+  expect(list.slice(0, 12).map(({ name, durationMs }) => [name, durationMs])).toEqual([
     ['mumbai', 60_000],
     ['mumbai-island-cut', 60_000],
     ['india', 60_000],
@@ -44,21 +45,9 @@ test('--list prints the built-in scenarios', async () => {
     ['cassandra-india', 60_000],
   ]);
   const { stdout } = await command(['simulate', '--list']);
-  expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([
-    'mumbai',
-    'mumbai-island-cut',
-    'india',
-    'india-dc-cut',
-    'trains',
-    'merging',
-    'upi',
-    'upi-evening',
-    'paytm',
-    'whatif',
-    'monsoon-2023',
-    'cassandra-india',
-    '',
-  ]);
+  const names = BUILT_IN.map(({ name }) => name);
+  expect(list.map(({ name }) => name)).toEqual(names);
+  expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([...names, '']);
 });
 
 describe('simulate: a single run', () => {

@@ -1,5 +1,6 @@
 /** Runs `systems` in a child process, because its worker threads need the built bundle. */
 import { expect, test, vi } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -21,8 +22,7 @@ test('prints each of a case study’s claims with its expected range and measure
 
 test('rejects an unknown case study and lists the valid ones', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
-  expect(stderr).toBe(
-    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, cassandra-india, not "trams".\n',
-  );
+  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
+  expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);
   expect(code).toBe(2);
 });

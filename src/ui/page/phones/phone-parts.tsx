@@ -76,7 +76,8 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      aria-label={words.phone.behindBalance({ name, balance })}
+      // A list or a text is its own accessible name, which must contain what is visible.
+      {...{ [shown ? 'title' : 'aria-label']: words.phone.behindBalance({ name, balance }) }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
       }
