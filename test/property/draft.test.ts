@@ -152,8 +152,8 @@ test('renaming a bank service updates its customers’ addresses', () => {
 
 test('a rename keeps the draft valid and is reversible', () => {
   for (const scenario of SOUND) {
-    // Rename only Paytm's first 12 items of each kind, since its remaining clients and keys are all alike.
-    const most = scenario.name === 'paytm' ? 12 : Infinity;
+    // Of these, rename only the first 12 items of each kind, since the remaining clients and keys are all alike.
+    const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
       for (const { id } of scenario[LISTS[what]].slice(0, most)) {
         const next = renameEntity(scenario, what, id, 'another-name');
@@ -168,7 +168,9 @@ test('a rename keeps the draft valid and is reversible', () => {
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      expect(problemsOf(withoutWallet(scenario, service, key))).toEqual([]);
+      // A flow's table cannot do without a key that it calls by name, so the editor reports that.
+      const isCalled = JSON.stringify(scenario.services).includes(`"key":"${key}"`);
+      expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
     }
     const next = withServiceName(scenario, service, 'ledger');
     expect(problemsOf(next)).toEqual([]);

@@ -9,11 +9,9 @@ const NOT_BUILT_IN_YET = [
   'bank',
   'big-billion-days',
   'edge',
-  'flipkart',
   'irctc',
   'ledgers',
   'migration',
-  'services',
   'whatsapp',
 ];
 

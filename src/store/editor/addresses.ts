@@ -1,5 +1,6 @@
 /** An address has the form `bank:customer`. It is a key of both the bank and the payment switch, and names a payee. */
-import type { Intervention, Scenario } from '../../engine/index.ts';
+import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts';
+import type { FlowTable } from '../../engine/internal.ts';
 
 /** The services that hold `key`: all that have it if it is an address, otherwise only `id`. */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
@@ -37,4 +38,18 @@ export function limitsNaming(
     ] as const;
   });
   return Object.fromEntries(entries);
+}
+
+type Call = FlowTable['calls'][string];
+
+/** Replaces each call in the tables of the draft's own flows. */
+export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
+  const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
+    Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
+  const inGroup = (group: KeySettings): KeySettings =>
+    group.flow ? { ...group, flow: { ...group.flow, calls: each(group.flow.calls, now) } } : group;
+  const services = each(draft.services, (one) =>
+    one.keys ? { ...one, keys: each(one.keys, inGroup) } : one,
+  );
+  return { ...draft, services };
 }

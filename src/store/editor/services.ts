@@ -9,7 +9,7 @@ import type {
   Workload,
 } from '../../engine/index.ts';
 import { follower } from './edits.ts';
-import { keepersOf, limitsNaming, withPayees } from './addresses.ts';
+import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
 import { longestPrefix, renameInStrategies, renameKeyInStrategies } from './strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
@@ -164,7 +164,12 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
   const keepers = keepersOf(draft, id, from);
   const paid = keepers.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
-  return keepers.reduce((next, one) => withKeyName(next, one, from, to), paid);
+  const called = withCalls(paid, (call) =>
+    call.key === from && keepers.includes(call.service ?? from.split(':')[0]!)
+      ? { ...call, key: to }
+      : call,
+  );
+  return keepers.reduce((next, one) => withKeyName(next, one, from, to), called);
 }
 
 function withKeyName(draft: Scenario, id: string, from: string, to: string): Scenario {
@@ -238,9 +243,12 @@ function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: st
 export function withServiceName(before: Scenario, from: string, to: string): Scenario {
   const now = (key: string): string =>
     key.startsWith(`${from}:`) ? to + key.slice(from.length) : key;
-  const draft = Object.keys(before.services[from]?.initial ?? {})
+  const addressed = Object.keys(before.services[from]?.initial ?? {})
     .filter((key) => keepersOf(before, from, key).length > 1)
     .reduce((next, key) => withWalletName(next, from, key, now(key)), withPayees(before, now));
+  const draft = withCalls(addressed, (call) =>
+    call.service === from ? { ...call, service: to } : call,
+  );
   const { crowd, shown } = draft;
   return {
     ...renameInStrategies(draft, 'services', (id) => (id === from ? to : id)),
