@@ -69,6 +69,8 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'storm', fibres: mumbai.fibres.map(({ id }) => id), duration: 5_000_000 },
   { kind: 'move', client: 'asha', host: 'vashi' },
   { kind: 'members', service: 'main', hosts: ['bkc', 'vashi', 'andheri'] },
+  { kind: 'transfer', service: 'main', host: 'vashi' },
+  { kind: 'takeover', service: 'main', host: 'vashi' },
   { kind: 'switch', service: 'main', mode: 'ap' },
   { kind: 'answer', client: 'ravi', tells: 100 },
   ...(['drop', 'double', 'hold', 'release'] as const).flatMap((deed) =>

@@ -29,6 +29,8 @@ export const hi: ModeMessages = {
     cpNobody: 'Network partition: majority किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
     apAll: (p) => `${partition(p.cut)} हर तरफ़ अपना-अपना जवाब मिलता है।`,
     apParts: (p) => `Network partition: ${p.parts} हिस्से। हर हिस्सा अकेले जवाब देता है।`,
+    splitBrain: (p) => `Split brain: ${p.names} एक साथ primary हैं। Write सिर्फ़ एक के बचेंगे।`,
+    localReads: (p) => `${partition(p.cut)} Write को majority चाहिए; local read stale हो सकता है।`,
     mistaken: (p) => `${partition(p.cut)} इस बग के रहते किसी तरफ़ का जवाब पक्का नहीं।`,
     tunable: (p) => `${partition(p.cut)} जवाब वहीं मिलेगा जहाँ quorum है।`,
     tunableRace: (p) => `${partition(p.cut)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
