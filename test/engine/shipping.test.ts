@@ -4,6 +4,7 @@ import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { invariantsOf } from '../../src/engine/scenario/invariants-of.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
 
 const cut = (at: number) => ({ kind: 'cut', at, fibres: ['a-b', 'a-c'] });
@@ -231,4 +232,15 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
     expect(local({}, { clients }).measures().verdict).toBe('ok');
   });
+});
+
+test('a link keeps transfers and takeovers, with and without their optional fields', () => {
+  const interventions = [
+    transfer(2 * S, 'b'),
+    transfer(3 * S, 'c', { hosts: ['a', 'c'] }),
+    takeover(4 * S, 'a'),
+    takeover(5 * S, 'b', { hosts: ['b', 'c'], delay: S }),
+  ];
+  const link = encodeLink({ run: { ...runOf(sites(ASYNC, [])), interventions }, playhead: 0 });
+  expect(decodeLink(link.value).value.run.interventions).toEqual(interventions);
 });

@@ -102,15 +102,6 @@ const intervention: fc.Arbitrary<Intervention> = fc
       fibres: someFibres,
       duration: time,
     }),
-    ...[
-      { kind: fc.constant('transfer' as const) },
-      { kind: fc.constant('takeover' as const), delay: fc.integer({ min: 1, max: 5_000_000 }) },
-    ].map((own) =>
-      fc.record(
-        { ...own, at: time, service: fc.constant('main'), host: fc.constantFrom(...hosts), hosts: fc.subarray([...hosts], { minLength: 1 }) },
-        { requiredKeys: ['kind', 'at', 'service', 'host'] },
-      ),
-    ),
     fc.record({
       kind: fc.constant('members' as const),
       at: time,

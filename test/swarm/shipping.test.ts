@@ -1,6 +1,9 @@
 /** Takeovers, transfers and local reads under random faults. Each check has its own count, and a planted bug. */
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../src/engine/datatypes/ledger/record.ts';
+import type { Input } from '../../src/engine/model.ts';
+import type { Snapshot } from '../../src/engine/protocol/raft/messages.ts';
+import type { RaftTypes } from '../../src/engine/protocol/raft/state.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
@@ -22,7 +25,7 @@ const S = 1000 * MS;
 const RAFT: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
 
 /** Changes the inputs of every replica, to plant a bug. */
-type Tamper = (input: any) => any;
+type Tamper = (input: Input<RaftTypes>) => Input<RaftTypes>;
 
 function plant({ replicas }: Simulation, tamper?: Tamper): void {
   const { protocol } = replicas[0]!;
@@ -126,7 +129,7 @@ describe('with takeovers', () => {
   );
 
   const inSnapshot =
-    (change: (snapshot: any) => object): Tamper =>
+    (change: (snapshot: Snapshot) => Snapshot): Tamper =>
     (input) =>
       input.message?.snapshot
         ? { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } }

@@ -280,7 +280,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-test('a replica gets the leadership by a transfer, and another takes over, which the map shows', async () => {
+it('a replica gets the leadership by a transfer, and another takes over, which the map shows', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   const choose = (name: string) => fireEvent.click(within(panel).getByRole('radio', { name }));

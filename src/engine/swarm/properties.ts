@@ -1,4 +1,4 @@
-import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
+import { modeAt, modePreset, resolveServiceInMode } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { mergesAny } from '../scenario/kinds.ts';
 import { END } from './draw.ts';
@@ -31,7 +31,7 @@ export function applicableProperties(scenario: Scenario): {
       (kind === 'liveness' || merges === (merging === true)) &&
       (afterSwitch === true || !faults.has('switch')) &&
       // A takeover gives up Raft's guarantees on purpose.
-      (protocol !== 'raft' || !faults.has('takeover')) &&
+      (modePreset(mode).agreesBy !== 'log' || !faults.has('takeover')) &&
       given(knobs),
   );
   return { promises, knobs };

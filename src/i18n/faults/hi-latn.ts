@@ -41,8 +41,8 @@ export const hiLatn: FaultMessages = {
     crash: 'Crash',
     restart: 'Restart',
     leadership: 'Leadership',
-    transfer: 'Yahan transfer karein',
-    takeover: 'Takeover karein',
+    transfer: 'Yahan transfer kijiye',
+    takeover: 'Takeover kijiye',
     leadershipMeans:
       'Transfer plan karke hota hai: leader pehle apna poora Raft log bhejta hai, aur kuch nahi khota. Takeover kisi se nahi poochta: jo writes is replica ke paas nahi hain, unka rollback ho jaata hai.',
     crashMeans:
@@ -319,7 +319,7 @@ export const hiLatn: FaultMessages = {
     message: (p) => `Ab raaste mein nahi: ${p.what}.`,
     transfer: (p) => `Koi doosra leader nahi hai jo ${p.place} ko leadership de sake.`,
     takeover: (p) =>
-      `${p.place} takeover nahi kar sakta: ya to woh chal nahi raha, ya is mode mein leader nahi hota.`,
+      `${p.place} takeover nahi kar sakta: ya toh woh chal nahi raha, ya is mode mein leader nahi hota.`,
     members: 'Pehle se yahi voters hain.',
     switch: 'Pehle se yahi mode hai.',
     answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,

@@ -41,8 +41,8 @@ export const hi: FaultMessages = {
     crash: 'क्रैश',
     restart: 'रीस्टार्ट',
     leadership: 'Leadership का बदलाव',
-    transfer: 'यहाँ transfer करें',
-    takeover: 'Takeover करें',
+    transfer: 'यहाँ transfer कीजिए',
+    takeover: 'Takeover कीजिए',
     leadershipMeans:
       'Transfer योजना से होता है: leader पहले अपना पूरा log भेजता है, और कुछ नहीं खोता। Takeover किसी से नहीं पूछता: जो write इस replica के पास नहीं हैं, उनका rollback हो जाता है।',
     crashMeans: 'क्रैश में वह सब मिट जाता है जो डिस्क पर नहीं था। रीस्टार्ट पर replica डिस्क से रिकवर करता है।',

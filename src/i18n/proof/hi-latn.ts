@@ -154,7 +154,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
       splitBrain:
         'Yeh split brain hai: partition ke dono taraf write accept hua, aur ek ko doosre ka pata nahi tha.',
       rollback:
-        'Log fork ho gaya: replicas ne alag-alag branches par writes confirm kiye, aur bachti sirf ek branch hai.',
+        'Log entries ka fork ban gaya: replicas ne alag-alag branches par writes confirm kiye, aur bachti sirf ek branch hai.',
       bug: 'Protocol mein hi bug tha.',
     },
     fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${it.sum(p.told)} bataya jaata.`,

@@ -171,6 +171,14 @@ function SignName({ box, host, unit }: { box: SignBox; host: string; unit: numbe
   );
 }
 
+function StatusLines({ sign, x, y, line }: { sign: SignModel; x: number; y: number; line: number }) {
+  return sign.status?.lines.map((text, i) => (
+    <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
+      {text}
+    </text>
+  ));
+}
+
 export function SignBoard({
   box,
   sign,
@@ -245,17 +253,7 @@ export function SignBoard({
           {sign.age ?? sign.note}
         </text>
       )}
-      {sign.status?.lines.map((text, i) => (
-        <text
-          key={i}
-          className="map-flap-age"
-          x={x + 0.42 * box.valueSize}
-          y={valueEnd + (i + 0.6) * statusLine}
-          fontSize={letterIn(statusLine)}
-        >
-          {text}
-        </text>
-      ))}
+      <StatusLines sign={sign} x={x + 0.42 * box.valueSize} y={valueEnd} line={statusLine} />
       {lampsOf(sign).map((lamp, i, all) => (
         <StatusLamp
           key={i}

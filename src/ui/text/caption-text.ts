@@ -175,7 +175,8 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
   const primaries = Object.entries(slice.replication ?? {}).flatMap(([host, now]) =>
     now.role === 'primary' && now.primaries > 1 ? [placeName(words, host)] : [],
   );
-  if (primaries.length > 0) return plainCaption(free.splitBrain({ names: list(primaries, words.and) }));
+  if (primaries.length > 0)
+    return plainCaption(free.splitBrain({ names: list(primaries, words.and) }));
   // Custom quorum levels can make the AP mode refuse requests; if so, describe the levels.
   const alone = slice.groups.every(({ statement }) => statement === 'answers-alone');
   const votes = isVoted(mode);
@@ -186,7 +187,8 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
   if (enabledBugs(state.scenario).length > 0) return plainCaption(free.mistaken({ cut }));
   if (byLevels) return plainCaption(byLevelsText(words, state, cut));
   if (!votes) return plainCaption(parts > 2 ? free.apParts({ parts }) : free.apAll({ cut }));
-  if (mainService(state.scenario).raft?.reads === 'local') return plainCaption(free.localReads({ cut }));
+  if (mainService(state.scenario).raft?.reads === 'local')
+    return plainCaption(free.localReads({ cut }));
   const decides = decidingSide(state);
   if (!decides) return plainCaption(free.cpNobody);
   const others = slice.groups.filter((group) => group !== decides).map(({ name }) => name);

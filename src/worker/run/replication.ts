@@ -13,7 +13,7 @@ export function replicationOf(
 ): Pick<RunSummary, 'replication'> {
   const index = Object.keys(simulation.scenario.services).indexOf(service);
   const replicas = simulation.replicas.filter((replica) => replica.service === index);
-  if (!replicas.every(({ protocol }) => protocol.branches && protocol.wanted)) return {};
+  if (!replicas.every(({ protocol }) => protocol.branches && 'wanted' in protocol)) return {};
   const voters = settings.raft?.members ?? simulation.deciders(service, key, settings.hosts).flat();
   const hasLearners = settings.hosts.some((host) => !voters.includes(host));
   if (!hasLearners && !replicas.some((replica) => branchOf(replica) > 0)) return {};

@@ -6,5 +6,5 @@ export const lostCause: typeof english = {
   'mode-switch': 'Mode tab badla gaya jab replicas ka data alag-alag tha.',
   crash: 'Yeh sirf ek replica ke paas tha, aur woh crash ho gaya.',
   rollback:
-    'Yeh log ki jis branch par tha, uski jagah doosri branch ne le li, isliye iska rollback ho gaya.',
+    'Yeh write log entries ki jis branch par tha, uski jagah doosri branch ne le li, isliye iska rollback ho gaya.',
 };

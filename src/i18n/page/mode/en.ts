@@ -37,8 +37,10 @@ export const en = {
     apAll: (p: { cut: string }) => `${partition(p.cut)} Every side answers alone.`,
     apParts: (p: { parts: number }) =>
       `The network is partitioned into ${inWords(p.parts).toLowerCase()} sides. Each answers alone.`,
-    splitBrain: (p: { names: string }) => `Split brain: ${p.names} each act as primary. Only one’s writes will survive.`,
-    localReads: (p: { cut: string }) => `${partition(p.cut)} Writes need a majority; local reads may be stale.`,
+    splitBrain: (p: { names: string }) =>
+      `Split brain: ${p.names} each act as primary. Only one’s writes will survive.`,
+    localReads: (p: { cut: string }) =>
+      `${partition(p.cut)} Writes need a majority; local reads may be stale.`,
     mistaken: (p: { cut: string }) =>
       `${partition(p.cut)} With this bug, no side’s answer is sure.`,
     tunable: (p: { cut: string }) => `${partition(p.cut)} Only a side with a quorum answers.`,

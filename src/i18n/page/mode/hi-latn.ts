@@ -31,7 +31,8 @@ export const hiLatn: ModeMessages = {
     apAll: (p) => `${partition(p.cut)} Har taraf apna-apna jawab milta hai.`,
     apParts: (p) => `Network partition: ${p.parts} hisse. Har hissa akele jawab deta hai.`,
     splitBrain: (p) => `Split brain: ${p.names} ek saath primary hain. Writes sirf ek ke bachenge.`,
-    localReads: (p) => `${partition(p.cut)} Write ko majority chahiye; local read stale ho sakta hai.`,
+    localReads: (p) =>
+      `${partition(p.cut)} Write ko majority chahiye; local read stale ho sakta hai.`,
     mistaken: (p) => `${partition(p.cut)} Is bug ke rehte kisi taraf ka jawab pakka nahi.`,
     tunable: (p) => `${partition(p.cut)} Jawab wahin milega jahan quorum hai.`,
     tunableRace: (p) => `${partition(p.cut)} Jawab quorum deta hai, par quorum koi lock nahi.`,

@@ -20,7 +20,7 @@ function linesOf(words: Words, now: ReplicationRole): readonly [string, string] 
   ];
 }
 
-/** Roles whose lines are as long as any, so that a label keeps its size while the lag changes. */
+/** The roles with the longest lines, so that a label keeps its size while the lag changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },
