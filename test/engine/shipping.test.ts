@@ -113,6 +113,37 @@ describe('a takeover', () => {
     expect(simulation.measures().agree).toBe(true);
   });
 
+  test('keeps its lost writes after a switch of mode', () => {
+    const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
+    const simulation = played(
+      ASYNC,
+      [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S), toAp],
+      8900 * MS,
+    );
+    const lost = value(simulation, 'lostWrites');
+    simulation.runUntil(12 * S);
+    expect(lost).toBeGreaterThan(50);
+    expect(value(simulation, 'lostWrites', { cause: 'rollback' })).toBe(lost);
+  });
+
+  test('replays alike from a clone', () => {
+    const timeline = [
+      cut(3 * S),
+      takeover(4 * S, 'b', { delay: S }),
+      heal(6 * S),
+      transfer(8 * S, 'a'),
+    ];
+    const raft = { ...ASYNC, reads: 'local', maxAge: S, session: true, snapshotAfter: 16 };
+    let simulation = played(raft, timeline, 0);
+    for (let at = 30 * MS; at <= 12 * S; at += 30 * MS) {
+      const original = simulation;
+      simulation = original.clone();
+      original.runUntil(at);
+      simulation.runUntil(at);
+    }
+    expect(simulation.traceHash()).toBe(played(raft, timeline).traceHash());
+  });
+
   test('ends the guarantees of the mode, but not convergence', () => {
     const invariants = ['linearizable', 'nothing-lost', 'converged'].map((name) => ({
       name,
@@ -232,6 +263,24 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
     expect(local({}, { clients }).measures().verdict).toBe('ok');
   });
+});
+
+test('a client that follows another reads its writes at a learner, with a session and not without', () => {
+  const { clients } = sites({}, []);
+  const { workload: _, ...traveller } = {
+    ...clients[1],
+    follows: { client: 'client-0', after: 100 * MS },
+  };
+  const staleReads = (session: boolean) =>
+    value(
+      played({ ...ASYNC, reads: 'local', session }, [], 12 * S, {
+        clients: [clients[0], traveller],
+      }),
+      'staleReads',
+      { host: 'b' },
+    );
+  expect(staleReads(false)).toBeGreaterThan(5);
+  expect(staleReads(true)).toBe(0);
 });
 
 test('a link keeps transfers and takeovers, with and without their optional fields', () => {

@@ -334,12 +334,12 @@ export class Kernel implements ClientOut {
       case 'members':
         core.traced(TRACED.members, intervention.service);
         intervention.members.forEach((id) => core.trace.integer(id));
-        return members.configure(intervention.service, intervention.members);
+        return members.instruct(intervention);
       case 'takeover':
       case 'transfer':
         core.traced(TRACED[intervention.kind], intervention.service);
         core.trace.integer(intervention.to);
-        return members.replaceLeader(intervention);
+        return members.instruct(intervention);
       case 'switch':
         return this.switchMode(intervention);
       case 'message':

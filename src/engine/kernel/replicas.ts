@@ -1,4 +1,4 @@
-import type { Input, Micros, ProtocolTypes, ReplicaId, Request } from '../model.ts';
+import type { Input, Micros, ProtocolTypes, Request } from '../model.ts';
 import { Clocks } from './clocks.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
@@ -12,6 +12,8 @@ import type { Rejections } from './host-queue.ts';
 import { isClientLeg } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
+import { operatorInput } from './operator.ts';
+import type { OperatorRequest } from './operator.ts';
 import { Outbox } from './outbox.ts';
 import { replicasOf } from './replica.ts';
 import type { Replica } from './replica.ts';
@@ -24,12 +26,10 @@ import type { Reason } from './transit.ts';
 
 const TIMEOUT = purpose('timeout');
 const BOOT = hashText('boot');
-const CONFIGURE = hashText('configure');
 const SWITCH = hashText('switch');
 const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
-type LeaderIntervention = Extract<ResolvedIntervention, { kind: 'takeover' | 'transfer' }>;
 
 /** True for a client's request, also when another replica forwards it. */
 const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
@@ -267,30 +267,15 @@ export class Replicas implements HostPort {
     }
   }
 
-  /** Sends a new voting membership to every running replica of a service, as an operator would. */
-  configure(service: number, members: readonly ReplicaId[]): void {
-    const { now } = this.core;
-    for (const replica of this.all) {
-      if (replica.service !== service || !replica.up || replica.paused) continue;
-      const [own, steady] = [this.clocks.shown(replica), this.clocks.steady(replica)];
-      const input = { kind: 'configure', now: own, steady, members, order: now } as const;
-      const cause = timerCause(replica.slot, CONFIGURE, now);
-      this.step(replica, input, { cause, depth: 0, index: 0 });
-    }
-  }
-
-  /** Sends a takeover to its replica, or a transfer to every replica. One that is down or paused misses it. */
-  replaceLeader({ kind, service, to, members, delay }: LeaderIntervention): void {
+  /** Passes an operator's request to the running replicas that it concerns. One that is down or paused misses it. */
+  instruct(request: OperatorRequest): void {
     const { now: order } = this.core;
     for (const replica of this.all) {
-      if (replica.service !== service || !replica.up || replica.paused) continue;
-      if (kind === 'takeover' && replica.id !== to) continue;
-      const given = { now: this.clocks.shown(replica), steady: this.clocks.steady(replica), order };
-      const input =
-        kind === 'takeover'
-          ? { ...given, kind, members: members ?? [to], delay }
-          : { ...given, kind, to, ...(members && { members }) };
-      const cause = timerCause(replica.slot, hashText(kind), order);
+      if (replica.service !== request.service || !replica.up || replica.paused) continue;
+      const times = { now: this.clocks.shown(replica), steady: this.clocks.steady(replica), order };
+      const input = operatorInput(request, replica.id, times);
+      if (!input) continue;
+      const cause = timerCause(replica.slot, hashText(input.kind), order);
       this.step(replica, input, { cause, depth: 0, index: 0 });
     }
   }

@@ -44,6 +44,9 @@ export class MissedWrites {
   private arriving: Flight | null = null;
   /** By service: the time of its last switch of protocol. */
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
+  /** By service: the lost writes when a replica last rolled back. A switch of protocol moves them to `undone`. */
+  private atLastRollback: readonly (readonly LostWrite[] | undefined)[] = [];
+  private undone: readonly LostWrite[] = [];
   /** Null until a replica has taken over. */
   splitBrains: SplitBrains | null = null;
 
@@ -59,6 +62,8 @@ export class MissedWrites {
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
     copy.arriving = this.arriving;
+    copy.atLastRollback = this.atLastRollback;
+    copy.undone = this.undone;
     copy.splitBrains = this.splitBrains;
     copy.switchedOver = this.switchedOver;
     return copy;
@@ -76,7 +81,9 @@ export class MissedWrites {
   /** The writes in `lost`, and those that are on an abandoned branch of a log. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
-    return undone.length === 0 ? this.lost.items : [...this.lost.items, ...undone];
+    if (undone.length + this.undone.length === 0) return this.lost.items;
+    const all = [...this.undone, ...this.lost.items, ...undone];
+    return [...new Map(all.map((write) => [write.version, write])).values()];
   }
 
   private rolledBack(service: number, watched: LiveRunState): readonly LostWrite[] {
@@ -182,6 +189,10 @@ export class MissedWrites {
 
   noted(now: Micros, slot: Slot, note: VersionNote, watched: LiveRunState): void {
     const { kind } = note;
+    if (kind === 'rejoined') {
+      const { service } = this.world.slots[slot]!;
+      this.rememberRollback(service, this.rolledBack(service, watched));
+    }
     if (kind === 'took-over') this.splitBrains ??= {};
     if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
@@ -215,6 +226,8 @@ export class MissedWrites {
   /** Called on a mode switch, which carries over, supersedes or loses each acknowledged write. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
+    this.undone = [...this.undone, ...(this.atLastRollback[service] ?? [])];
+    this.rememberRollback(service, []);
     this.causes.switched(service);
     this.countPrimaries(now, watched);
     this.lostWrites.switched(now, service, agreesBy, watched);
@@ -238,6 +251,10 @@ export class MissedWrites {
   resumed(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.countPrimaries(now, watched);
     this.causes.resumed(slot, now);
+  }
+
+  private rememberRollback(service: number, lost: readonly LostWrite[]): void {
+    this.atLastRollback = Object.assign([...this.atLastRollback], { [service]: lost });
   }
 
   private countPrimaries(now: Micros, watched: LiveRunState): void {

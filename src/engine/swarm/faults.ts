@@ -138,7 +138,8 @@ export function drawTransfers(
   end: Micros,
 ): Intervention[] {
   const transfers: Intervention[] = [];
-  for (let at = pace; pace > 0 && at < end; at += dice.between(1 * MS, 2 * pace)) {
+  if (pace === 0) return transfers;
+  for (let at = pace; at < end; at += dice.between(1 * MS, 2 * pace)) {
     const voters = dice.chance(20) && { hosts: dice.some(hosts) };
     transfers.push({ kind: 'transfer', at, service: 'main', host: dice.oneOf(hosts), ...voters });
   }

@@ -171,7 +171,17 @@ function SignName({ box, host, unit }: { box: SignBox; host: string; unit: numbe
   );
 }
 
-function StatusLines({ sign, x, y, line }: { sign: SignModel; x: number; y: number; line: number }) {
+function StatusLines({
+  sign,
+  x,
+  y,
+  line,
+}: {
+  sign: SignModel;
+  x: number;
+  y: number;
+  line: number;
+}) {
   return sign.status?.lines.map((text, i) => (
     <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
       {text}

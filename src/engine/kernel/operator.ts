@@ -1,0 +1,20 @@
+/** Turns the interventions that change a service's voters or leader into inputs of its replicas. */
+import type { Input, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
+import type { ResolvedIntervention } from './spec.ts';
+
+export type OperatorRequest = Extract<
+  ResolvedIntervention,
+  { kind: 'members' | 'takeover' | 'transfer' }
+>;
+
+/** Null if the request is not for this replica. */
+export function operatorInput(
+  request: OperatorRequest,
+  replica: ReplicaId,
+  times: { readonly now: Micros; readonly steady: Micros; readonly order: number },
+): Input<ProtocolTypes> | null {
+  if (request.kind === 'members') return { kind: 'configure', ...times, members: request.members };
+  const { kind, to, members, delay } = request;
+  if (kind === 'transfer') return { kind, ...times, to, ...(members && { members }) };
+  return replica === to ? { kind, ...times, members: members ?? [to], delay } : null;
+}
