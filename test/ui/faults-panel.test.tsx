@@ -283,13 +283,16 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
 it('a replica gets the leadership by a transfer, and another takes over, which the map shows', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
+  house.until(() => leader() !== null);
   const choose = (name: string) => fireEvent.click(within(panel).getByRole('radio', { name }));
   const [name, host] = leader() === 'worli' ? ['Andheri', 'andheri'] : ['Worli', 'worli'];
   press('A replica', panel);
   choose(name);
   press('Transfer here', panel);
-  await waitFor(() => expect(house.state().run.interventions).toHaveLength(1), SOON);
-  house.until(({ slice }) => slice.leader === host);
+  await waitFor(() => {
+    house.settle();
+    expect(leader()).toBe(host);
+  }, SOON);
   choose('Vashi');
   press('Force takeover', panel);
   await expectAnnounced(house, 'Takeover: Vashi becomes primary with the log that it has.');

@@ -356,6 +356,10 @@ export class Kernel implements ClientOut {
     const { core, members, clients } = this;
     core.traced(TRACED.switch, intervention.service);
     core.trace.text(intervention.mode);
+    const leaves = ({ service, protocol }: ReplicaView): boolean =>
+      service === intervention.service && protocol.name !== intervention.protocol.name;
+    if (members.all.some(leaves))
+      for (const observer of core.subscribers.switching) observer.switching(intervention.service);
     const protocolChanged = members.switchMode(intervention);
     const isThere = (slot: Slot): boolean => members.all[slot]!.service === intervention.service;
     if (protocolChanged) clients.switched(core.now, isThere);

@@ -141,6 +141,8 @@ export interface Observer {
   resumed?(now: Micros, slot: Slot): void;
   /** A service switched mode. `protocol` is the new protocol, or null if unchanged. */
   switched?(now: Micros, service: number, protocol: ProtocolInfo | null, mode: string): void;
+  /** Called just before a service's replicas convert their state to another protocol. */
+  switching?(service: number): void;
 }
 
 export interface ReplicaView {

@@ -303,6 +303,10 @@ export class Measurer implements Observer {
     this.turnEpoch(before);
   }
 
+  switching(service: number): void {
+    this.missed?.switching(service, this.attached());
+  }
+
   /**
    * Called on a switch of consistency mode. Starts a new checking period (epoch), so that each mode's guarantees
    * are checked separately.

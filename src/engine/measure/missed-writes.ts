@@ -44,8 +44,7 @@ export class MissedWrites {
   private arriving: Flight | null = null;
   /** By service: the time of its last switch of protocol. */
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
-  /** By service: the lost writes when a replica last rolled back. A switch of protocol moves them to `undone`. */
-  private atLastRollback: readonly (readonly LostWrite[] | undefined)[] = [];
+  /** The writes that no replica's log had any more at a switch of protocol. */
   private undone: readonly LostWrite[] = [];
   /** Null until a replica has taken over. */
   splitBrains: SplitBrains | null = null;
@@ -62,7 +61,6 @@ export class MissedWrites {
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
     copy.arriving = this.arriving;
-    copy.atLastRollback = this.atLastRollback;
     copy.undone = this.undone;
     copy.splitBrains = this.splitBrains;
     copy.switchedOver = this.switchedOver;
@@ -189,10 +187,6 @@ export class MissedWrites {
 
   noted(now: Micros, slot: Slot, note: VersionNote, watched: LiveRunState): void {
     const { kind } = note;
-    if (kind === 'rejoined') {
-      const { service } = this.world.slots[slot]!;
-      this.rememberRollback(service, this.rolledBack(service, watched));
-    }
     if (kind === 'took-over') this.splitBrains ??= {};
     if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
@@ -223,11 +217,16 @@ export class MissedWrites {
     this.settle(now, watched);
   }
 
+  /** Called before the replicas give up their logs. Each hands over its own branch, surviving or not. */
+  switching(service: number, watched: LiveRunState): void {
+    const since = this.switchedOver.get(service) ?? 0;
+    const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
+    this.undone = [...this.undone, ...gone];
+  }
+
   /** Called on a mode switch, which carries over, supersedes or loses each acknowledged write. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
-    this.undone = [...this.undone, ...(this.atLastRollback[service] ?? [])];
-    this.rememberRollback(service, []);
     this.causes.switched(service);
     this.countPrimaries(now, watched);
     this.lostWrites.switched(now, service, agreesBy, watched);
@@ -251,10 +250,6 @@ export class MissedWrites {
   resumed(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.countPrimaries(now, watched);
     this.causes.resumed(slot, now);
-  }
-
-  private rememberRollback(service: number, lost: readonly LostWrite[]): void {
-    this.atLastRollback = Object.assign([...this.atLastRollback], { [service]: lost });
   }
 
   private countPrimaries(now: Micros, watched: LiveRunState): void {

@@ -3,6 +3,7 @@
  * state, because another branch may yet overtake that one and bring them back.
  */
 import type { OperationRecord } from '../history/history.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
 import { INITIAL } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
@@ -26,13 +27,18 @@ function describe(write: OperationRecord): LostWrite {
 export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
-/** Considers writes invoked at `since` or later. A replica that is down counts with what its disk holds. */
-export function rolledBack(service: Service, watched: LiveRunState, since: Micros): LostWrite[] {
+/** The writes invoked at `since` or later that none of the `counted` replicas has, in memory or on disk. */
+export function rolledBack(
+  service: Service,
+  watched: LiveRunState,
+  since: Micros,
+  counted = onSurvivingBranch<ReplicaView>,
+): LostWrite[] {
   if (!hasForked(service, watched)) return [];
   const { replicas, history } = watched;
   const surviving = new Set<number>();
-  for (const replica of onSurvivingBranch(service.slots.map((slot) => replicas[slot]!))) {
-    for (const id of replica.protocol.branches!.operations(replica, 0)) surviving.add(id);
+  for (const replica of counted(service.slots.map((slot) => replicas[slot]!))) {
+    for (const id of replica.protocol.branches?.operations(replica, 0) ?? []) surviving.add(id);
   }
   const lost: LostWrite[] = [];
   for (let at = 0; at < history.length; at++) {
