@@ -1,5 +1,7 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
+import { loadWords } from '../../src/i18n/load.ts';
+import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Faults } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/share/link.ts';
@@ -280,7 +282,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-it('a replica gets the leadership by a transfer, and another takes over, which the map shows', async () => {
+it('a replica gets the leadership by a transfer, and another takes over, which the map’s labels say', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   house.until(() => leader() !== null);
@@ -299,5 +301,8 @@ it('a replica gets the leadership by a transfer, and another takes over, which t
   house.until(({ slice }) => slice.replication?.[host]?.role === 'follower');
   house.settle();
   expect(leader()).toBe('vashi');
-  expect(screen.getByLabelText(/^Vashi.*primary, takes the writes$/)).toBeInTheDocument();
+  const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
+  const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
+  expect(labelOf('vashi')).toMatch(/primary, takes the writes$/);
+  expect(labelOf(host)).toMatch(/follower/);
 });

@@ -27,5 +27,6 @@ export function observersByHook(observers: readonly Observer[]): ObserversByHook
     paused: withHook('paused'),
     resumed: withHook('resumed'),
     switched: withHook('switched'),
+    switching: withHook('switching'),
   };
 }

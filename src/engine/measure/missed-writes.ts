@@ -80,7 +80,7 @@ export class MissedWrites {
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
     if (undone.length + this.undone.length === 0) return this.lost.items;
-    const all = [...this.undone, ...this.lost.items, ...undone];
+    const all = [...this.lost.items, ...this.undone, ...undone];
     return [...new Map(all.map((write) => [write.version, write])).values()];
   }
 
