@@ -3,6 +3,7 @@ export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts'
 export type { Readings } from './reading/types.ts';
 export type { FlowTable } from './datatypes/flow/table.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
+export * from './operate/index.ts';
 export { casesOf } from './reading/cases.ts';
 export type { Case, CaseGroup } from './reading/cases.ts';
 export { isMet, readingsIn as readingsOfConditions } from './reading/conditions.ts';

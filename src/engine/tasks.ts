@@ -3,6 +3,10 @@
  * results one at a time, so that progress can be shown, and should end within about a second.
  */
 import type { Micros } from './model.ts';
+import { planBattery } from './operate/battery.ts';
+import { searchForBreak } from './operate/break.ts';
+import { incidentIn } from './operate/incident.ts';
+import type { TimedRun } from './operate/incident.ts';
 import { simulationFor, valuesOf } from './reading/evaluate.ts';
 import type { Readings } from './reading/types.ts';
 import type { Run } from './scenario/types.ts';
@@ -32,6 +36,9 @@ export function sampled({ run, readings, times }: Sample): Sampled {
 
 const TASKS = {
   sample: (sample: Sample) => [sampled(sample)],
+  incident: (run: TimedRun) => [incidentIn(run)],
+  planBattery: (run: Run) => [planBattery(run)],
+  break: searchForBreak,
 } satisfies Record<string, (input: never) => Iterable<unknown>>;
 
 export type TaskName = keyof typeof TASKS;

@@ -76,7 +76,7 @@ const ofAccount = (service: string, key: Key, amount: number): Found => ({
 });
 
 /** Payments that were credited without a debit, or that ended with a debit and no credit. */
-function unbalanced(run: Simulation): Found[] {
+export function unbalanced(run: Simulation): Found[] {
   const money = moneyIn(run);
   const open = new Set(openIn(run).map(({ id }) => id));
   return run.history.flatMap((one) => {

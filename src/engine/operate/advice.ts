@@ -1,0 +1,98 @@
+/** Advice is another mode, level or strategy under which the same run went better. Nothing is advised unmeasured. */
+import { MODES } from '../protocol/modes.ts';
+import { modePreset } from '../scenario/presets.ts';
+import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
+import type { Run, Scenario } from '../scenario/types.ts';
+import type { Incident } from './incident.ts';
+
+export interface Alternative {
+  readonly kind: 'mode' | 'level' | 'strategy' | 'no-bug';
+  readonly id: string;
+  readonly run: Run;
+}
+
+export type Harm = 'unanswered' | 'inconsistent';
+
+export interface Advice extends Alternative, Readonly<Record<Harm, number>> {
+  readonly helps: Harm;
+}
+
+const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
+
+/** `scenario` is the run's resolved scenario. An alternative may be invalid, as SERIAL is for a CRDT. */
+export function alternativesTo(run: Run, { services, strategies = {}, sites }: Scenario) {
+  const { mode: _, ...rest } = run;
+  const without = (isDropped: (path: string) => boolean) =>
+    run.settings.filter(({ path }) => !isDropped(path));
+  const isBug = (path: string): boolean => path.endsWith('.bug');
+  const switchable = Object.keys(services).filter((id) => services[id]!.switchable);
+  const modes = switchable.length > 0 ? MODES : [];
+  const tunable = modes.find((mode) => modePreset(mode).numbers === 'chosen');
+  const paths = (...fields: string[]): string[] =>
+    switchable.flatMap((id) => fields.map((field) => `services.${id}.${field}`));
+  const levelled = paths('mode', 'read', 'write', 'quorum', 'readRepair');
+  const plain = without((path) => levelled.includes(path));
+  const hasRegions = new Set(sites.map(({ region }) => region)).size > 1;
+  const setsLevels = Object.values(strategies).some((own) =>
+    own.some(({ path }) => paths('write').includes(path)),
+  );
+  const all: Alternative[] = [
+    ...modes
+      .filter((mode) => mode !== tunable && switchable.some((id) => services[id]!.mode !== mode))
+      .map((id) => ({ kind: 'mode' as const, id, run: { ...run, mode: id, settings: plain } })),
+    ...(tunable && !setsLevels ? LEVELS.slice(hasRegions ? 0 : 1) : []).map((id) => {
+      const settings = [...plain, ...paths('read', 'write').map((path) => ({ path, value: id }))];
+      return { kind: 'level' as const, id, run: { ...run, mode: tunable!, settings } };
+    }),
+    ...Object.entries(strategies)
+      .filter(([id, own]) => id !== strategyOf(run) && !own.some(({ path }) => isBug(path)))
+      .map(([id, own]) => {
+        const sets = (path: string): boolean => own.some((one) => one.path === path);
+        const others = without((path) => path === STRATEGY || sets(path));
+        const settings = [...others, { path: STRATEGY, value: id }];
+        const setsMode = paths('mode').some(sets);
+        return { kind: 'strategy' as const, id, run: { ...(setsMode ? rest : run), settings } };
+      }),
+  ];
+  if (run.settings.some(({ path }) => isBug(path)))
+    all.unshift({ kind: 'no-bug', id: 'no-bug', run: { ...run, settings: without(isBug) } });
+  return all;
+}
+
+/** A smaller gain than this share may be chance. An alternative must also keep this share of the requests. */
+const MARGIN = 0.1;
+const PER_HARM = 2;
+
+/** The alternatives that lessen a harm and break no guarantee, best first. `results` is null for an invalid one. */
+export function adviceOf(
+  incident: Incident,
+  alternatives: readonly Alternative[],
+  results: readonly (Incident | null | undefined)[],
+): Advice[] {
+  const sound = alternatives.flatMap((alternative, at) => {
+    const result = results[at];
+    const isComparable = result && result.requests >= (1 - MARGIN) * incident.requests;
+    return isComparable && result.broken.length === 0 ? [{ alternative, result }] : [];
+  });
+  const harms = (['unanswered', 'inconsistent'] as const).toSorted(
+    (a, b) => incident[b] - incident[a],
+  );
+  const advice = harms.flatMap((helps) =>
+    sound
+      .filter(({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps])
+      .sort((a, b) => a.result[helps] - b.result[helps] || a.result.wrong - b.result.wrong)
+      .map(({ alternative, result: { unanswered, inconsistent } }) => ({
+        ...alternative,
+        helps,
+        unanswered,
+        inconsistent,
+      }))
+      // Of several that come out exactly alike, one is enough.
+      .filter((one, at, all) => at === all.findIndex((other) => isAlike(one, other)))
+      .slice(0, PER_HARM),
+  );
+  return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
+}
+
+const isAlike = (a: Advice, b: Advice): boolean =>
+  a.unanswered === b.unanswered && a.inconsistent === b.inconsistent;

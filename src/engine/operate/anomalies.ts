@@ -1,0 +1,64 @@
+/** Finds the answers that were wrong, and whether a guarantee of the run rules them out. */
+import { MARK } from '../measure/measures.ts';
+import type { Measures } from '../measure/measures.ts';
+import type { OperationId } from '../model.ts';
+import { unbalanced } from '../reading/cases.ts';
+import { discrepancies } from '../reading/measures.ts';
+import { invariantsOf } from '../scenario/invariants-of.ts';
+import type { InvariantResult } from '../scenario/invariants-of.ts';
+import { resolveService } from '../scenario/presets.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { SWARM_PROPERTIES } from '../swarm/properties.ts';
+import type { Anomaly } from './classes.ts';
+import type { Watch } from './watch.ts';
+
+export interface WrongAnswer {
+  readonly anomaly: Anomaly;
+  /** The guarantee that rules it out; null if none does. */
+  readonly breaks: string | null;
+}
+
+/** True if the service's settings meet the precondition of this property of its protocol. */
+function declares({ scenario, run }: Simulation, id: string, property: string): boolean {
+  const { protocol, given } = SWARM_PROPERTIES.find(({ name }) => name === property)!;
+  const service = resolveService(id, scenario.services[id]!);
+  const faults = new Set([...scenario.timeline, ...run.interventions].map(({ kind }) => kind));
+  const isUnchanged = !faults.has('switch') && !faults.has('answer');
+  return protocol === service.protocol && isUnchanged && given({ scenario, service, faults });
+}
+
+export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
+  const invariants: readonly InvariantResult[] = invariantsOf(simulation, measures, audit);
+  const promised = (name: string): string | null =>
+    invariants.some((one) => one.name === name && one.promised) ? name : null;
+  const serviceOf = (id: OperationId): string => simulation.operation(id)!.service;
+  const where = (property: string): Set<string> =>
+    new Set(
+      Object.keys(simulation.scenario.services).filter((id) => declares(simulation, id, property)),
+    );
+  const [linearizable, fresh] = [where('serial-is-linearizable'), where('quorum-reads-are-fresh')];
+  for (const { cause, inherited, blame } of measures.violations)
+    if (cause.kind === 'bug' && !inherited) linearizable.add(serviceOf(blame));
+  const ordered = (id: OperationId): string | null =>
+    linearizable.has(serviceOf(id)) ? 'linearizable' : promised('linearizable');
+
+  const wrong = new Map<OperationId, WrongAnswer>();
+  const add = (id: OperationId, anomaly: Anomaly, breaks: string | null): void => {
+    const known = wrong.get(id);
+    if (simulation.operation(id) && (!known || (breaks && !known.breaks)))
+      wrong.set(id, { anomaly, breaks });
+  };
+  for (const { version } of measures.lostWrites)
+    add(version, 'lost-write', promised('nothing-lost'));
+  simulation.history.forEach(({ id, service }, at) => {
+    if (measures.marks[at]! & MARK.stale)
+      add(id, 'stale-read', ordered(id) ?? (fresh.has(service) ? 'quorum-reads-are-fresh' : null));
+  });
+  for (const { blame } of measures.violations) add(blame, 'violation', ordered(blame));
+  for (const id of discrepancies(simulation, { kind: 'overdraft' }).operations)
+    add(id, 'overdraft', promised('not-below-zero'));
+  if (audit?.money()?.made)
+    for (const { operations } of unbalanced(simulation))
+      add(operations[0]!.id, 'money', promised('money-conserved'));
+  return { wrong, breached: invariants.filter(({ breaches }) => breaches > 0) };
+}

@@ -1,0 +1,154 @@
+/** Plans the runs of the test battery and of the readiness checklist for any scenario. */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { createSimulation } from '../scenario/create.ts';
+import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/failures.ts';
+import type { FailureSpan, Place } from '../scenario/failures.ts';
+import type { Intervention, Run, Scenario } from '../scenario/types.ts';
+import { typicalOf } from '../scenario/typical.ts';
+import { calmOf, phonesOf, requestOf, trafficStartOf, withFields, withSettings } from './calm.ts';
+import type { Calm } from './calm.ts';
+import type { BatteryCase, BatteryPlan } from './verdicts.ts';
+
+const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
+const SPIKE = 10;
+const CRASH_EVERY = 2 * SECOND;
+const RESTART_AFTER = 2 * SECOND;
+/** With fewer requests a second than this, traffic is added. */
+const RATE_MIN = 2;
+const CROWD = 12;
+const PHONES_MAX = 4;
+
+function rateOf({ clients }: Scenario, at: Micros): number {
+  const rates = clients.map(({ workload: load }) =>
+    load && load.start <= at && at < (load.end ?? Infinity)
+      ? (2 * SECOND) / (load.gapMin + load.gapMax)
+      : 0,
+  );
+  return rates.reduce((a, b) => a + b, 0);
+}
+
+/** Adds the scenario's background clients if it has any, or else a request a second from some of its phones. */
+function withTraffic(calm: Calm, start: Micros): Calm {
+  const { run, scenario } = calm;
+  if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
+  const crowded =
+    scenario.crowd && scenario.crowd.size < CROWD && withSettings(run, [{ path: 'crowd.size', value: CROWD }]);
+  if (crowded) return crowded;
+  const phones = phonesOf(scenario).slice(0, PHONES_MAX);
+  const interventions = Array.from({ length: END / SECOND - 4 }, (_, second) =>
+    phones.map((phone, turn) => {
+      const at = start + (second + 2) * SECOND + (turn + 1) * 200_000;
+      return requestOf(scenario, phone, at, (second + turn) % 2 === 0);
+    }),
+  ).flat();
+  return { scenario, run: { ...run, interventions } };
+}
+
+/** The same run with `times` the requests: more background clients, or else shorter gaps. Null past the limits. */
+function underLoad({ run, scenario }: Calm, times: number): Calm | null {
+  const { crowd, clients } = scenario;
+  if (crowd?.size) return withSettings(run, [{ path: 'crowd.size', value: times * crowd.size }]);
+  const loaded = clients.filter(({ workload }) => workload);
+  if (loaded.length === 0) return null;
+  const written = (fields: Partial<Scenario>) => withFields(run, fields);
+  const twins = Array.from({ length: times - 1 }, (_, n) =>
+    loaded.map((one) => ({ ...one, id: `${one.id}-x${n + 2}` })),
+  ).flat();
+  const faster = clients.map(({ workload: load, ...one }) => {
+    const gap = (micros: Micros): Micros => Math.ceil(micros / times);
+    return load ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } } : one;
+  });
+  // A client has one request open at a time, so a gap must not be shorter than its deadline.
+  const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
+  return written({ clients: [...clients, ...twins] }) ?? (fits ? written({ clients: faster }) : null);
+}
+
+/** The host that leads the first service with clients at this time; its first host if it has no leader. */
+function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
+  const simulation = createSimulation(run, { measured: false });
+  simulation.runUntil(at - 1);
+  const leaders = simulation.replicas.filter(({ slot }) => simulation.facts(slot)?.role === 'leader');
+  const services = Object.values(scenario.services);
+  const leader = leaders.find(({ service }) => services[service]!.hosts.length > 1);
+  return { host: leader ? scenario.hosts[leader.host]!.id : services[0]!.hosts[0]!, leads: !!leader };
+}
+
+/** The leader's place, and its neighbours for as long as they hold no more than half of the hosts. */
+function minorityAround(scenario: Scenario, places: readonly Place[]): Place[] {
+  const side = places.slice(0, 1);
+  const touches = (place: Place): boolean =>
+    scenario.fibres.some(({ a, b }) =>
+      side.some(({ sites }) => sites.some((site) => (site === a && place.sites.includes(b)) || (site === b && place.sites.includes(a)))),
+    );
+  for (const place of places.slice(1)) {
+    const hosts = [...side, place].flatMap((one) => one.hosts);
+    if (touches(place) && 2 * hosts.length <= scenario.hosts.length) side.push(place);
+  }
+  return side;
+}
+
+function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
+  const long = longLinksOf(scenario);
+  return scenario.fibres
+    .filter(({ id }) => long.length === 0 || long.includes(id))
+    .flatMap(({ id, latency }) => {
+      const [path, value] = [`fibres.${id}.extra`, Math.round((SPIKE - 1) * typicalOf(latency).median)];
+      return [
+        { kind: 'set', at: from, path, value },
+        { kind: 'set', at: to, path, value: 0 },
+      ];
+    });
+}
+
+const crashes = (hosts: readonly string[], from: Micros, every: Micros, to: Micros): Intervention[] =>
+  hosts.flatMap((host, nth) => [
+    { kind: 'crash', at: from + nth * every, host },
+    { kind: 'restart', at: to, host },
+  ]);
+
+export function planBattery(given: Run): BatteryPlan {
+  const start = trafficStartOf(calmOf(given).scenario);
+  const calm = withTraffic(calmOf(given), start);
+  const { scenario } = calm;
+  const span = { from: start + FROM, to: start + TO };
+  const { from, to } = span;
+  const leader = leaderAt(calm, from);
+  const all = placesIn(scenario);
+  const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
+  const places = [home, ...all.filter((place) => place !== home)];
+  const { hosts: peers } = Object.values(scenario.services).find(
+    ({ hosts }) => hosts.includes(leader.host) && (hosts.length > 1 || !leader.leads),
+  )!;
+  const other = places.slice(1).find(({ hosts }) => hosts.some((host) => peers.includes(host))) ?? places[1];
+  const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(0, Math.floor(peers.length / 2) + 1);
+  const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
+  const side = minorityAround(scenario, places);
+  const cases: BatteryCase[] = [];
+  const add = (test: BatteryCase['test'], about: readonly string[], faults: Intervention[] | null, base = calm) => {
+    if (faults?.length === 0) return;
+    const interventions = [...base.run.interventions, ...(faults ?? [])].sort((a, b) => a.at - b.at);
+    cases.push({ test, about, run: { ...base.run, interventions }, until: start + END });
+  };
+  const ids = (some: readonly Place[]): string[] => some.map(({ id }) => id);
+  add('split-brain', ids(side), other ? cutOff(scenario, side, span) : []);
+  add('latency-spike', [], spike(scenario, span));
+  for (const place of other ? all : []) add('isolation', [place.id], cutOff(scenario, [place], span));
+  if (other) {
+    add('partial-partition', ids([home, other]), apart(home, other, span));
+    add('one-way', ids([home, other]), apart(home, other, span, true));
+  }
+  add('cascade', majority, crashes(majority, from, every, to));
+  add('monsoon', [], stormOver(scenario, span));
+  if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
+  const hosts = scenario.hosts.map(({ id }) => id);
+  add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
+  // Without a service time no load can slow a host down, so a load test would pass whatever the system.
+  const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some((one) => one.serviceMicros);
+  for (const times of hasQueues ? [1, 2, 4] : []) {
+    const loaded = times === 1 ? calm : underLoad(calm, times);
+    if (loaded) add('load', [String(times)], null, loaded);
+  }
+  const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
+  return { cases, ...span, hasQueues, deadline };
+}

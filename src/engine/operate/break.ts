@@ -1,0 +1,139 @@
+/** Searches random runs of one system for the fewest and shortest faults that cause a violation, a lost write or an outage. */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { cutOff, placesIn } from '../scenario/failures.ts';
+import type { Intervention, Run, Scenario } from '../scenario/types.ts';
+import { Dice } from '../swarm/dice.ts';
+import { calmOf, phonesOf, requestOf, trafficStartOf, withSettings } from './calm.ts';
+import { OUTAGE } from './goals.ts';
+import type { BreakProgress, BreakQuestion, Fault, Finding, Goal } from './goals.ts';
+import { incidentOf } from './incident.ts';
+import type { Incident } from './incident.ts';
+import { Watch } from './watch.ts';
+
+interface Trial {
+  readonly seed: number;
+  /** Each is about one link or one host, so that their number is the size of the trial. */
+  readonly faults: readonly Fault[];
+  readonly requests: readonly Intervention[];
+}
+
+const GRAIN: Micros = 100_000;
+/** Faults begin after the first election, and the run goes on after the last repair, so that replicas can merge. */
+const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
+const FAULTS_MAX = 4;
+const PHONES_MAX = 4;
+
+function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario): Intervention[] {
+  if (kind === 'cut')
+    return (['cut', 'heal'] as const).map((is, at) => ({ kind: is, at: at ? to : from, fibres: [target] }));
+  if (kind === 'block') {
+    const pairs = hosts.flatMap(({ id }): [string, string][] => (id === target ? [] : [[id, target]]));
+    return (['block', 'unblock'] as const).map((is, at) => ({ kind: is, at: at ? to : from, pairs }));
+  }
+  return [
+    { kind, at: from, host: target },
+    { kind: kind === 'crash' ? 'restart' : 'resume', at: to, host: target },
+  ];
+}
+
+/** `most` faults at most. Stopping a client's own host would silence it trivially, so an outage is sought in links. */
+function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start: Micros): Trial {
+  const dice = new Dice(seed, 47);
+  const between = (min: Micros, max: Micros): Micros => GRAIN * dice.between(min / GRAIN, max / GRAIN);
+  const { fibres, hosts, sites, cuts } = scenario;
+  const from = start + between(FIRST, LAST_START);
+  const span = { from, to: from + (goal === 'outage' ? LONGEST : between(SECOND, LONGEST)) };
+  const around = [...placesIn(scenario), ...sites.map(({ id }) => ({ id, sites: [id], hosts: [] }))];
+  const partitions = [
+    ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
+    ...around.map((place) => cutOff(scenario, [place], span).flatMap((one) => (one.kind === 'cut' ? one.fibres : []))),
+  ].filter(({ length }) => length > 0 && length <= most);
+  const faults = new Map<string, Fault>();
+  const add = (kind: Fault['kind'], target: string, when = span): void => {
+    if (faults.size < most) faults.set(`${kind === 'cut'} ${target}`, { kind, target, ...when });
+  };
+  if (partitions.length > 0 && dice.chance(50)) for (const id of dice.oneOf(partitions)) add('cut', id);
+  for (let left = dice.between(faults.size > 0 || goal !== 'outage' ? 0 : 1, FAULTS_MAX); left > 0; left--) {
+    const later = from + between(0, span.to - from - GRAIN);
+    const isCut = goal === 'outage' || dice.chance(40) || hosts.length < 2;
+    if (!isCut) add(dice.oneOf(['crash', 'pause', 'block']), dice.oneOf(hosts).id, { from: later, to: span.to });
+    else if (fibres.length > 0) add('cut', dice.oneOf(fibres).id);
+  }
+  const all = phonesOf(scenario);
+  const { service, key } = all.length > 0 ? dice.oneOf(all) : { service: '', key: '' };
+  const sharing = all.filter((one) => goal === 'outage' || (one.service === service && one.key === key));
+  const phones = sharing.length > PHONES_MAX ? dice.some(sharing).slice(0, PHONES_MAX) : sharing;
+  const times =
+    goal === 'outage'
+      ? [from + 5 * GRAIN, from + 5 * GRAIN + OUTAGE]
+      : [0, 1, 2, 3].map((nth) => from + nth * 2 * SECOND + between(0, 9 * GRAIN));
+  const requests = times.flatMap((at) =>
+    phones.map((phone) => requestOf(scenario, phone, at, goal === 'outage' || dice.chance(75))),
+  );
+  return { seed, faults: [...faults.values()], requests };
+}
+
+const REACHED: Record<Goal, (incident: Incident) => boolean> = {
+  violation: ({ violations, breached, broken }) =>
+    violations > 0 || broken.length > 0 || breached.some(({ name }) => name === 'not-below-zero'),
+  'lost-write': ({ kpis }) => kpis.lostWrites! > 0,
+  outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
+};
+
+/** Removes faults and requests one at a time, then halves each fault's length, for as long as `holds`. */
+function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
+  let trial = found;
+  const accepts = (change: Partial<Trial>): boolean => {
+    const smaller = { ...trial, ...change };
+    if (holds(smaller)) trial = smaller;
+    return trial === smaller;
+  };
+  for (let before = null; before !== trial; ) {
+    before = trial;
+    for (let at = trial.faults.length; at-- > 0; ) accepts({ faults: trial.faults.toSpliced(at, 1) });
+    for (let at = trial.requests.length; at-- > 0; ) accepts({ requests: trial.requests.toSpliced(at, 1) });
+  }
+  for (let at = 0; at < trial.faults.length; at++) {
+    for (let step = 32 * GRAIN; step >= GRAIN; step /= 2) {
+      for (const end of ['to', 'from'] as const) {
+        const fault = trial.faults[at]!;
+        const moved = { ...fault, [end]: fault[end] + (end === 'to' ? -step : step) };
+        if (moved.to > moved.from) accepts({ faults: trial.faults.with(at, moved) });
+      }
+    }
+  }
+  return trial;
+}
+
+/** Yields after each random run. Once a run has reached the goal, only runs with fewer faults are drawn. */
+export function* searchForBreak({ run: given, goal, runs, from = 1 }: BreakQuestion): Generator<BreakProgress> {
+  const withTraffic = calmOf(given);
+  // The phones make a smaller example than a crowd, if two of them can meet on a key.
+  const phones = phonesOf(withTraffic.scenario);
+  const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
+  const quiet = meet && withTraffic.scenario.crowd?.size && withSettings(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
+  const { run: base, scenario } = quiet || withTraffic;
+  const start = trafficStartOf(scenario);
+  const until = start + END;
+  const runOf = ({ seed, faults, requests }: Trial): Run => ({
+    ...base,
+    seed,
+    interventions: [...faults.flatMap((one) => interventionsOf(one, scenario)), ...requests].sort((a, b) => a.at - b.at),
+  });
+  const incidentIn = (trial: Trial): Incident => incidentOf(new Watch(runOf(trial)).runUntil(until));
+  const holds = (trial: Trial): boolean => REACHED[goal](incidentIn(trial));
+  let found: Finding | null = null;
+  for (let tried = 1; tried <= runs; tried++) {
+    const most: number = found ? found.faults.length - 1 : Infinity;
+    const drawn = draw(scenario, goal, from + tried - 1, most, start);
+    if (holds(drawn)) {
+      const trial = shrunk(drawn, holds);
+      const { faults, requests } = trial;
+      found = { run: runOf(trial), until, faults, requests: requests.length, incident: incidentIn(trial) };
+    }
+    const isOver = tried === runs || found?.faults.length === 0;
+    yield { tried, found, isOver };
+    if (isOver) return;
+  }
+}

@@ -1,0 +1,79 @@
+/** Prepares a run for generated faults: takes its own faults out, and makes requests for clients without a workload. */
+import { SECOND } from '../model.ts';
+import type { Change, Micros } from '../model.ts';
+import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
+import { builtIn } from '../scenario/library/index.ts';
+import { resolveScenario, writtenScenario } from '../scenario/settings.ts';
+import type { ClientSettings, Intervention, Run, Scenario, Setting } from '../scenario/types.ts';
+
+export interface Calm {
+  readonly run: Run;
+  readonly scenario: Scenario;
+}
+
+/** Null if the settings make the run invalid. */
+export function withSettings(run: Run, settings: readonly Setting[]): Calm | null {
+  const others = run.settings.filter(({ path }) => settings.every((one) => one.path !== path));
+  const changed = { ...run, settings: [...others, ...settings] };
+  const scenario = resolveScenario(changed);
+  return scenario.ok ? { run: changed, scenario: scenario.value } : null;
+}
+
+/** The run on a copy of its scenario with these fields replaced. Null if that is invalid. */
+export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
+  const scenario = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
+  return withSettings({ ...run, scenario: { ...scenario, ...fields } }, []);
+}
+
+const OFF_MAX = 32;
+
+/** The run without interventions, and with only the requests of its timeline. Throws if the run is invalid. */
+export function calmOf(given: Run): Calm {
+  const run = { ...given, interventions: [] };
+  const written = writtenScenario(run);
+  if (!written.ok) throw new Error(`${written.problem.path}: ${written.problem.kind}`);
+  const { timeline } = written.value;
+  const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
+    kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
+  );
+  // Settings keep the link short and the system's page, but a run has room for only so many.
+  if (off.length <= OFF_MAX) return withSettings(run, off)!;
+  const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
+  const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
+  return withFields({ ...run, settings }, { timeline: disabled })!;
+}
+
+/** The clients that act only when they are told to. */
+export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
+  clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
+
+/** A read of the phone's key, or the smallest write that its kind of data takes, if it takes any. */
+export function requestOf(
+  scenario: Scenario,
+  { id: client, key = '', service: name, onlyReads }: ClientSettings,
+  at: Micros,
+  isWrite: boolean,
+): Intervention {
+  const service = scenario.services[name]!;
+  const values = { text: client, place: 0, count: 1, key: payeesOf(service).find((to) => to !== key) };
+  const changes: Change[] = [
+    { kind: 'pay', amount: 1 },
+    { kind: 'add', amount: 1 },
+    ...keyActForms(service, key).map((form) => ({
+      kind: 'act' as const,
+      name: form.name,
+      fields: Object.fromEntries(form.fields.map((field) => [field.name, values[field.is] ?? key])),
+    })),
+  ];
+  const write = (isWrite && !onlyReads ? changes : [])
+    .map((change): Intervention => ({ kind: 'invoke', at, client, act: { kind: 'change', key, change } }))
+    .find((one) => refusedBy(scenario, one) === null);
+  return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
+}
+
+/** A second before the first workload begins, in whole seconds, so that generated faults meet traffic. */
+export function trafficStartOf({ clients, duration }: Scenario): Micros {
+  const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
+  const first = Math.min(...starts);
+  return first < duration ? Math.max(0, Math.floor(first / SECOND) - 1) * SECOND : 0;
+}

@@ -1,0 +1,46 @@
+import type { Intervention } from '../scenario/types.ts';
+
+/** The classes of an incident report, in the order in which they are tried. README.md defines them. */
+export const INCIDENT_CLASSES = [
+  'bug',
+  'outage',
+  'chosen-consistency',
+  'chosen-availability',
+  'overload',
+  'settings',
+  'unexplained',
+] as const;
+export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
+
+/** Why a request went unanswered, and the class that follows from it. */
+export const UNANSWERED = {
+  'replica-down': 'outage',
+  'replica-unreachable': 'outage',
+  'messages-lost': 'outage',
+  'no-quorum': 'chosen-consistency',
+  'leader-unreachable': 'chosen-consistency',
+  'service-unreachable': 'chosen-consistency',
+  'partition-limit': 'chosen-consistency',
+  'queue-full': 'overload',
+  'queue-long': 'overload',
+  election: 'settings',
+  'false-suspicion': 'settings',
+  undetected: 'settings',
+  contention: 'settings',
+  'short-timeout': 'settings',
+  'mode-switch': 'settings',
+  limit: 'settings',
+  unknown: 'unexplained',
+} as const satisfies Record<string, IncidentClass>;
+export type Reason = keyof typeof UNANSWERED;
+
+/** What was wrong with an answer. It is a bug if a guarantee rules it out, and else the price of availability. */
+export type Anomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
+
+const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
+const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
+
+export const beginsFault = (one: Intervention): boolean =>
+  one.kind === 'set' ? one.value > 0 : FAULTS.includes(one.kind);
+export const repairsFault = (one: Intervention): boolean =>
+  one.kind === 'set' ? one.value === 0 : REPAIRS.includes(one.kind);

@@ -1,0 +1,119 @@
+/** The true state of the network and the replicas over time, against which suspicions and refusals are judged. */
+import type { HostPair, PairFault } from '../kernel/pairs.ts';
+import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import { ReplicaReachability } from '../measure/reachability.ts';
+import { formsMajority } from '../measure/voters.ts';
+import type { World } from '../measure/world.ts';
+import type { Micros } from '../model.ts';
+
+/** A period in which neither reachability nor leadership changes. */
+export interface Epoch {
+  readonly since: Micros;
+  /** By site: its connected component. */
+  readonly components: readonly number[];
+  /** By slot: whether the replica is up and not paused. */
+  readonly live: readonly boolean[];
+  readonly parted: readonly HostPair[];
+  /** The leaders that can reach a majority. */
+  readonly leaders: readonly Slot[];
+}
+
+/** The index of the last item at or before `time`; -1 if there is none. */
+export function lastAtOrBefore<T>(
+  items: readonly T[],
+  time: Micros,
+  timeOf: (item: T) => Micros,
+): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (timeOf(items[middle]!) <= time) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+const LEADERSHIP_NOTES = new Set(['became-leader', 'stepped-down', 'changed-members']);
+
+export class Connectivity implements Observer {
+  readonly world: World;
+  private readonly replicas: () => readonly ReplicaView[];
+  private readonly reach: ReplicaReachability;
+  private readonly parted = new Map<string, HostPair>();
+  private readonly epochs: Epoch[];
+
+  constructor(world: World, replicas: () => readonly ReplicaView[]) {
+    this.world = world;
+    this.replicas = replicas;
+    this.reach = new ReplicaReachability(world);
+    const live = world.slots.map(() => true);
+    this.epochs = [{ since: 0, components: this.reach.labels, live, parted: [], leaders: [] }];
+  }
+
+  clone(): never {
+    throw new Error('connectivity is recorded for one run, and for no branch of it');
+  }
+
+  get current(): Epoch {
+    return this.epochs.at(-1)!;
+  }
+
+  during(from: Micros, to: Micros): readonly Epoch[] {
+    const indexAt = (time: Micros) => lastAtOrBefore(this.epochs, time, ({ since }) => since);
+    return this.epochs.slice(indexAt(from), indexAt(to) + 1);
+  }
+
+  /** Since when `holds` has been true without a break; null if it is not true now. */
+  since(holds: (epoch: Epoch) => boolean): Micros | null {
+    return this.epochs[this.epochs.findLastIndex((epoch) => !holds(epoch)) + 1]?.since ?? null;
+  }
+
+  /** True if `to` is live and a round trip from `from` is possible. */
+  reaches({ components, live, parted }: Epoch, from: Slot, to: Slot): boolean {
+    const [a, b] = [this.world.slots[from]!, this.world.slots[to]!];
+    const isBetween = ([x, y]: HostPair): boolean =>
+      (x === a.host && y === b.host) || (x === b.host && y === a.host);
+    return live[to]! && components[a.site] === components[b.site] && !parted.some(isBetween);
+  }
+
+  cutChanged(now: Micros, fibre: number, cut: boolean): void {
+    this.reach.cutChanged(fibre, cut);
+    this.begin(now);
+  }
+
+  pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
+    this.reach.pairChanged(fault, pair, on);
+    if (on) this.parted.set(`${fault} ${pair.join()}`, pair);
+    else this.parted.delete(`${fault} ${pair.join()}`);
+    this.begin(now);
+  }
+
+  noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
+    if (LEADERSHIP_NOTES.has(kind)) this.begin(now);
+  }
+
+  readonly crashed = (now: Micros): void => this.begin(now);
+  readonly restarted = this.crashed;
+  readonly paused = this.crashed;
+  readonly resumed = this.crashed;
+  readonly switched = this.crashed;
+
+  private begin(since: Micros): void {
+    const { reach, epochs } = this;
+    const replicas = this.replicas();
+    reach.forget();
+    const leads = ({ slot, state, paused, protocol }: ReplicaView): boolean =>
+      state !== undefined &&
+      !paused &&
+      protocol.facts(state).role === 'leader' &&
+      formsMajority(reach.from(slot, replicas), '');
+    if (this.current.since === since) epochs.pop();
+    epochs.push({
+      since,
+      components: reach.labels,
+      live: replicas.map(({ up, paused }) => up && !paused),
+      parted: [...this.parted.values()],
+      leaders: replicas.filter(leads).map(({ slot }) => slot),
+    });
+  }
+}

@@ -1,0 +1,93 @@
+/** What happened to the messages of each request and of each service. */
+import type { Flight, Observer, Slot } from '../kernel/ports.ts';
+import { parentOperation } from '../model.ts';
+import type { Micros, OperationId, Request } from '../model.ts';
+import { lastAtOrBefore } from './connectivity.ts';
+import type { Connectivity } from './connectivity.ts';
+
+/**
+ * `lost`: dropped between two ends that were connected. `misdirected`: sent to a replica that was down or cut off.
+ * `full`: refused by a full queue. `contended`: another proposer came first.
+ */
+export type Mishap = 'lost' | 'misdirected' | 'full' | 'contended';
+
+export interface RequestEvidence {
+  /** The last moment at which a message for it was under way, or a replica answered it. */
+  activeUntil: Micros;
+  readonly mishaps: Set<Mishap>;
+  /** Calls to other services: the calling replica, and the one called. */
+  readonly calls: (readonly [from: Slot, to: Slot])[];
+}
+
+export class Evidence implements Observer {
+  private readonly truth: Connectivity;
+  private readonly requests = new Map<OperationId, RequestEvidence>();
+  /** By service and mishap: its times, ascending. Heartbeats and batched entries serve no single request. */
+  private readonly times = new Map<string, Micros[]>();
+
+  constructor(truth: Connectivity) {
+    this.truth = truth;
+  }
+
+  clone(): never {
+    throw new Error('evidence is recorded for one run, and for no branch of it');
+  }
+
+  of(id: OperationId): RequestEvidence {
+    const parent = parentOperation(id);
+    let known = this.requests.get(parent);
+    if (!known) this.requests.set(parent, (known = { activeUntil: 0, mishaps: new Set(), calls: [] }));
+    return known;
+  }
+
+  /** True if any message of the service met this mishap between these times. */
+  befell(service: number, mishap: Mishap, from: Micros, to: Micros): boolean {
+    const times = this.times.get(`${service} ${mishap}`) ?? [];
+    return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;
+  }
+
+  sent({ serves, dueAt, kind, from, to }: Flight): void {
+    if (serves <= 0) return;
+    const own = this.of(serves);
+    own.activeUntil = Math.max(own.activeUntil, dueAt);
+    const isNewCall =
+      kind === 'request' && from >= 0 && !own.calls.some(([a, b]) => a === from && b === to);
+    if (isNewCall) own.calls.push([from, to]);
+  }
+
+  responded(now: Micros, _slot: Slot, id: OperationId): void {
+    const own = this.of(id);
+    own.activeUntil = Math.max(own.activeUntil, now);
+  }
+
+  died(flight: Flight): void {
+    const { from, to, death } = flight;
+    const { why, at } = death!;
+    const isConnected = from < 0 || to < 0 || this.truth.reaches(this.truth.current, from, to);
+    const isLost = why === 'loss' || why === 'resent' || (why === 'cut' && isConnected);
+    this.record(at, flight, why === 'overload' ? 'full' : isLost ? 'lost' : 'misdirected');
+  }
+
+  resent(packet: Flight): void {
+    this.record(packet.death?.at ?? packet.sentAt, packet, 'lost');
+  }
+
+  touched(now: Micros, action: string, flight: Flight): void {
+    if (action === 'drop' || action === 'hold') this.record(now, flight, 'lost');
+  }
+
+  overloaded(_now: Micros, _slot: Slot, { id }: Request): void {
+    this.of(id).mishaps.add('full');
+  }
+
+  noted(_now: Micros, _slot: Slot, note: { kind: string; operation?: OperationId }): void {
+    if (note.kind === 'paxos-lost') this.of(note.operation!).mishaps.add('contended');
+  }
+
+  private record(at: Micros, { serves, service }: Flight, mishap: Mishap): void {
+    if (serves > 0) this.of(serves).mishaps.add(mishap);
+    const times = this.times.get(`${service} ${mishap}`) ?? [];
+    if (at > (times.at(-1) ?? -1)) times.push(at);
+    this.times.set(`${service} ${mishap}`, times);
+  }
+}

@@ -1,0 +1,238 @@
+/** The incident report of a run up to its current moment, as plain data. */
+import type { OperationRecord } from '../history/history.ts';
+import { isServed } from '../measure/availability.ts';
+import type { Measures } from '../measure/measures.ts';
+import type { Micros, Why } from '../model.ts';
+import type { InvariantResult } from '../scenario/invariants-of.ts';
+import { resolveScenario } from '../scenario/settings.ts';
+import type { Intervention, Run } from '../scenario/types.ts';
+import { alertsOf } from './alerts.ts';
+import type { Alert } from './alerts.ts';
+import { anomaliesOf } from './anomalies.ts';
+import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
+import type { Anomaly, IncidentClass, Reason } from './classes.ts';
+import { THRESHOLDS } from './targets.ts';
+import type { Kpis, Thresholds } from './targets.ts';
+import { whyWithinReach } from './unanswered.ts';
+import { Watch } from './watch.ts';
+
+/** The requests that went wrong for one reason. */
+export interface Cause {
+  readonly class: IncidentClass;
+  readonly reason: Reason | Anomaly;
+  count: number;
+  /** When the first of them was sent, and by whom. */
+  readonly first: Micros;
+  readonly client: string;
+  readonly why: Why | undefined;
+  last: Micros;
+  readonly sites: string[];
+}
+
+export interface SiteImpact {
+  readonly site: string;
+  readonly requests: number;
+  readonly unanswered: number;
+  readonly inconsistent: number;
+  readonly longestOutage: Micros;
+}
+
+/** Suspicions that one host began and ended together. `of` is empty where a leader heard no majority. */
+export interface HostSuspicion {
+  readonly by: string;
+  readonly of: string[];
+  readonly since: Micros;
+  readonly until: Micros | null;
+  readonly faultSince: Micros | null;
+}
+
+export interface Incident {
+  readonly at: Micros;
+  /** Requests that have finished. `wrong` of them were `unanswered` or `inconsistent`, and `classes` adds up to it. */
+  readonly requests: number;
+  readonly wrong: number;
+  readonly unanswered: number;
+  readonly inconsistent: number;
+  readonly classes: Readonly<Record<IncidentClass, number>>;
+  /** Most frequent first. */
+  readonly causes: readonly Cause[];
+  readonly sites: readonly SiteImpact[];
+  /** The names of the guarantees that were broken. */
+  readonly broken: readonly string[];
+  /** The scenario's invariants that were breached, guaranteed or not. */
+  readonly breached: readonly InvariantResult[];
+  readonly violations: number;
+  /** The first violation: when it showed, and the clients whose answers prove it. */
+  readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
+  /** All interventions but requests. A fault has the time of the first true alert or suspicion that followed it. */
+  readonly events: readonly { readonly what: Intervention; readonly noticedAt: Micros | null }[];
+  readonly suspicions: readonly HostSuspicion[];
+  readonly alerts: readonly Alert[];
+  readonly kpis: Kpis;
+  /** The lost writes that a crash took, rather than a conflict. */
+  readonly lostInCrashes: number;
+  readonly longestLeaderless: Micros | null;
+  /** The longest outage among the requests whose replica could reach all that it needed. */
+  readonly longestAvoidableOutage: Micros;
+  /** Of the requests that succeeded. */
+  readonly p99: Micros | null;
+}
+
+const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
+
+/** The longest time in which every read, or every write, that a site sent to one replica failed. */
+function longestOutageOf(
+  records: readonly OperationRecord[],
+  isFailed = (one: OperationRecord): boolean => !isServed(one),
+): Micros {
+  const since = new Map<string, Micros>();
+  let longest = 0;
+  for (const one of records) {
+    const stream = `${one.place} ${one.service} ${one.replica} ${one.op.f === 'read'}`;
+    if (!isFailed(one)) since.delete(stream);
+    else {
+      since.set(stream, since.get(stream) ?? one.invokedAt);
+      longest = Math.max(longest, one.finishedAt - since.get(stream)!);
+    }
+  }
+  return longest;
+}
+
+function eventsOf(watch: Watch, alerts: readonly Alert[], window: Micros): Incident['events'] {
+  const { scenario, run, now } = watch.simulation;
+  const all = [...scenario.timeline, ...run.interventions]
+    .filter(({ kind, at }) => kind !== 'invoke' && at <= now)
+    .sort((a, b) => a.at - b.at);
+  const signs = [
+    ...alerts.flatMap(({ raised, isTrue }) => (isTrue ? [raised] : [])),
+    ...watch.suspicions.all.flatMap(({ since, faultSince }) => (faultSince === null ? [] : [since])),
+  ].sort((a, b) => a - b);
+  return all.map((what) => {
+    if (!beginsFault(what)) return { what, noticedAt: null };
+    const later = all.filter(({ at }) => at > what.at);
+    const repaired = later.find(repairsFault)?.at ?? Infinity;
+    const until = Math.min(later.find(beginsFault)?.at ?? Infinity, repaired + window);
+    return { what, noticedAt: signs.find((at) => at >= what.at && at < until) ?? null };
+  });
+}
+
+function suspicionsOf({ simulation, suspicions, truth }: Watch): HostSuspicion[] {
+  const hostOf = (slot: number): string =>
+    simulation.scenario.hosts[truth.world.slots[slot]!.host]!.id;
+  const groups = new Map<string, HostSuspicion>();
+  const rounded = (time: Micros | null) => time && Math.round(time / 100_000);
+  for (const { by: slot, of, since, until, faultSince } of suspicions.all) {
+    const by = hostOf(slot);
+    const name = [by, of === null, rounded(since), rounded(until), faultSince].join();
+    const group = groups.get(name) ?? { by, of: [], since, until, faultSince };
+    if (of !== null && !group.of.includes(hostOf(of))) group.of.push(hostOf(of));
+    groups.set(name, group);
+  }
+  return [...groups.values()];
+}
+
+function firstViolationOf({ simulation }: Watch, { violations: [first] }: Measures) {
+  if (!first) return null;
+  const isRace = first.kind === 'fork';
+  const clients = (isRace ? first.versions : first.operations).flatMap(
+    (id) => simulation.scenario.clients[simulation.operation(id)?.client ?? -1]?.id ?? [],
+  );
+  return { at: first.time, isRace, clients: [...new Set(clients)] };
+}
+
+export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
+  const { simulation, outOfReach } = watch;
+  const { scenario, now } = simulation;
+  const measures = simulation.measures();
+  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
+  const { wrong, breached } = anomaliesOf(watch, measures);
+  const causes = new Map<string, Cause>();
+  for (const one of finished) {
+    const found = wrong.get(one.id);
+    if (!found && isServed(one)) continue;
+    const isOfAnswer = found && (found.breaks !== null || isServed(one));
+    const reason = isOfAnswer ? found.anomaly : (outOfReach.get(one.id) ?? whyWithinReach(watch, one));
+    const ofAnswer = found?.breaks ? 'bug' : 'chosen-availability';
+    const kind = isOfAnswer ? ofAnswer : UNANSWERED[reason as Reason];
+    const cause = causes.get(`${kind} ${reason}`) ?? {
+      class: kind,
+      reason,
+      count: 0,
+      first: one.invokedAt,
+      client: scenario.clients[one.client]!.id,
+      why: one.why,
+      last: 0,
+      sites: [],
+    };
+    const site = scenario.sites[one.place]!.id;
+    if (!cause.sites.includes(site)) cause.sites.push(site);
+    cause.count++;
+    cause.last = Math.max(cause.last, one.finishedAt);
+    causes.set(`${kind} ${reason}`, cause);
+  }
+  const countOf = (kind: IncidentClass): number =>
+    [...causes.values()].reduce((sum, one) => sum + (one.class === kind ? one.count : 0), 0);
+  const impactOn = (records: readonly OperationRecord[]) => ({
+    requests: records.length,
+    unanswered: records.filter((one) => !isServed(one)).length,
+    inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).length,
+    longestOutage: longestOutageOf(records),
+  });
+  const { longestOutage, ...totals } = impactOn(finished);
+  const answered = totals.requests - totals.unanswered;
+  const alerts = alertsOf(watch, measures, thresholds);
+  const events = eventsOf(watch, alerts, thresholds.window);
+  const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
+  const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what.at;
+  const { convergedAt, lostWrites, violations, latency } = measures;
+  const leaders = watch.leadership.until(now);
+  const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
+  return {
+    at: now,
+    ...totals,
+    wrong: totals.unanswered + totals.inconsistent,
+    classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
+    causes: [...causes.values()].sort((a, b) => b.count - a.count),
+    sites: scenario.sites
+      .map(({ id }, at) => ({ site: id, ...impactOn(finished.filter(({ place }) => place === at)) }))
+      .filter(({ requests }) => requests > 0),
+    broken: [
+      ...new Set([
+        ...breached.flatMap(({ name, promised }) => (promised ? [name] : [])),
+        ...[...wrong.values()].flatMap(({ breaks }) => breaks ?? []),
+      ]),
+    ],
+    breached,
+    violations: violations.length,
+    firstViolation: firstViolationOf(watch, measures),
+    events,
+    suspicions: suspicionsOf(watch),
+    alerts,
+    kpis: {
+      availability: totals.requests > 0 ? answered / totals.requests : null,
+      consistentAnswers: answered > 0 ? 1 - totals.inconsistent / answered : null,
+      timeToDetect: delays.length > 0 ? greatest(delays) : null,
+      longestOutage,
+      lostWrites: lostWrites.length,
+      timeToConverge: repairedAt && convergedAt ? Math.max(0, convergedAt - repairedAt) : null,
+      leaderChanges: leaders.length > 0 ? leaders.reduce((n, { changes }) => n + changes, 0) : null,
+      falseAlarms: alerts.filter(({ isTrue }) => !isTrue).length,
+    },
+    lostInCrashes: lostWrites.filter(({ cause }) => cause === 'crash').length,
+    longestLeaderless: leaders.length > 0 ? greatest(leaders.map(({ longest }) => longest)) : null,
+    longestAvoidableOutage: longestOutageOf(
+      finished,
+      (one) => !isServed(one) && !outOfReach.has(one.id),
+    ),
+    p99: latencies.length > 0 ? greatest(latencies) : null,
+  };
+}
+
+export interface TimedRun {
+  readonly run: Run;
+  readonly until: Micros;
+}
+
+/** Null if the run is invalid. */
+export const incidentIn = ({ run, until }: TimedRun): Incident | null =>
+  resolveScenario(run).ok ? incidentOf(new Watch(run, until).runUntil(until)) : null;

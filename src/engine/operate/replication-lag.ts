@@ -1,0 +1,73 @@
+/** How far replicas are behind, in time. Each sample notes what every replica lacks, until it has caught up with that. */
+import { NO_HISTORY, dominates } from '../causality/version-vector.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { branchOf, onSurvivingBranch } from '../measure/branches.ts';
+import { versionsOn } from '../measure/world.ts';
+import type { HeldVersion, Micros } from '../model.ts';
+
+interface Target {
+  readonly since: Micros;
+  readonly isReached: (replica: ReplicaView) => boolean;
+}
+
+function covers(held: HeldVersion | undefined, wanted: HeldVersion): boolean {
+  if (wanted.merged) return dominates(held?.merged ?? NO_HISTORY, wanted.merged);
+  if (!held) return false;
+  return (held.stamp[0] - wanted.stamp[0] || held.stamp[1] - wanted.stamp[1]) >= 0;
+}
+
+const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
+
+/** Returns a test of whether a replica has all that the service's running replicas hold now. */
+function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
+  if (running[0]!.protocol.agreesBy === 'log') {
+    const surviving = onSurvivingBranch(running);
+    const [branch, furthest] = [branchOf(surviving[0]!), Math.max(...surviving.map(appliedBy))];
+    return (replica) => (branchOf(replica) - branch || appliedBy(replica) - furthest) >= 0;
+  }
+  const newest = new Map<string, HeldVersion[]>();
+  for (const version of running.flatMap(({ protocol, state }) => protocol.versions(state!))) {
+    const known = newest.get(version.key) ?? [];
+    if (known.some((one) => covers(one, version))) continue;
+    newest.set(version.key, [...known.filter((one) => !covers(version, one)), version]);
+  }
+  const wanted = [...newest.values()].flat();
+  return (replica) => {
+    const held = versionsOn(replica);
+    return wanted.every(
+      (one) => !replica.protocol.responsible(replica.state!, one.key) || covers(held(one.key), one),
+    );
+  };
+}
+
+export class ReplicationLag {
+  private readonly targets = new Map<number, { protocol: string; list: Target[] }>();
+  private hintedSince = new Map<number, Micros>();
+
+  /** Returns the greatest lag among the running replicas of these services. */
+  sample(now: Micros, services: readonly (readonly ReplicaView[])[]): Micros {
+    const hintedSince = new Map<number, Micros>();
+    let oldest = now;
+    for (const replicas of services) {
+      const running = replicas.filter(({ state, outdated }) => state && !outdated);
+      if (running.length < 2) continue;
+      const isReached = targetOf(running);
+      // Under last write wins, a replica that is cut off overwrites what it lacks. Only the hints for it show the lag.
+      const hinted = new Set(
+        running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
+      );
+      for (const replica of running) {
+        const { slot, protocol, id } = replica;
+        const before = this.targets.get(slot);
+        const list = before?.protocol === protocol.name ? before.list : [];
+        list.push({ since: now, isReached });
+        while (list[0]?.isReached(replica)) list.shift();
+        this.targets.set(slot, { protocol: protocol.name, list });
+        if (hinted.has(id)) hintedSince.set(slot, this.hintedSince.get(slot) ?? now);
+        oldest = Math.min(oldest, list[0]?.since ?? now, hintedSince.get(slot) ?? now);
+      }
+    }
+    this.hintedSince = hintedSince;
+    return now - oldest;
+  }
+}

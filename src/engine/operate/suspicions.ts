@@ -1,0 +1,96 @@
+/** Who suspects whom, from what the replicas themselves report, and whether they were right. */
+import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+import type { Connectivity, Epoch } from './connectivity.ts';
+
+export interface Suspicion {
+  readonly by: Slot;
+  /** Null if a leader has stepped down because it hears no majority. */
+  readonly of: Slot | null;
+  readonly since: Micros;
+  until: Micros | null;
+  /** When the fault behind it began; null if there was none, so the suspicion is false. */
+  readonly faultSince: Micros | null;
+  /** A suspicion about leadership ends when its replica hears any leader. */
+  readonly ofLeadership: boolean;
+}
+
+interface Note {
+  readonly kind: string;
+  readonly replica?: number;
+  readonly leader?: number;
+  readonly why?: string;
+}
+
+export class Suspicions implements Observer {
+  readonly all: Suspicion[] = [];
+  private readonly open: Suspicion[][];
+  private readonly truth: Connectivity;
+  private readonly replicas: () => readonly ReplicaView[];
+  /** A replica also drops its leader on seeing a higher term, so only a campaign shows that it has timed out. */
+  private dropped: { readonly at: Micros; readonly by: Slot; readonly of: Slot } | null = null;
+
+  constructor(truth: Connectivity, replicas: () => readonly ReplicaView[]) {
+    this.truth = truth;
+    this.replicas = replicas;
+    this.open = truth.world.slots.map(() => []);
+  }
+
+  clone(): never {
+    throw new Error('suspicions are recorded for one run, and for no branch of it');
+  }
+
+  noted(now: Micros, by: Slot, { kind, replica, leader, why }: Note): void {
+    const { dropped } = this;
+    if (kind === 'suspected') this.begin(now, by, this.peer(by, replica!), false);
+    else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
+    else if (kind === 'lost-leader') this.dropped = { at: now, by, of: this.peer(by, leader!) };
+    else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null, true);
+    else if (kind === 'became-leader') this.end(now, by, ({ ofLeadership }) => ofLeadership);
+    else if (kind.endsWith('-candidate') && dropped?.at === now && dropped.by === by) {
+      this.begin(now, by, dropped.of, true);
+      this.dropped = null;
+    }
+  }
+
+  delivered({ from, to, dueAt }: Flight): void {
+    if (to < 0 || from < 0 || !this.open[to]![0]?.ofLeadership) return;
+    const { state, protocol, service } = this.replicas()[from]!;
+    const isOfLeader = state && protocol.facts(state).role === 'leader';
+    if (isOfLeader && service === this.replicas()[to]!.service) this.end(dueAt, to);
+  }
+
+  crashed(now: Micros, slot: Slot): void {
+    this.end(now, slot);
+  }
+
+  switched(now: Micros, service: number, protocol: object | null): void {
+    if (protocol) for (const slot of this.truth.world.services[service]!.slots) this.end(now, slot);
+  }
+
+  private peer(slot: Slot, replica: number): Slot {
+    const { services, slots } = this.truth.world;
+    return services[slots[slot]!.service]!.slots[replica]!;
+  }
+
+  private begin(since: Micros, by: Slot, of: Slot | null, ofLeadership: boolean): void {
+    const { truth } = this;
+    const peers = truth.world.services[truth.world.slots[by]!.service]!.slots;
+    // A leader that has lost its majority is rightly given up, even by those who can reach it.
+    const isDeposed = (epoch: Epoch, leader: Slot): boolean =>
+      !epoch.leaders.includes(leader) && peers.some((peer) => !truth.reaches(epoch, leader, peer));
+    const faultSince = truth.since(
+      (epoch) =>
+        (of !== null && !truth.reaches(epoch, by, of)) ||
+        (ofLeadership && isDeposed(epoch, of ?? by)),
+    );
+    const suspicion = { by, of, since, until: null, faultSince, ofLeadership };
+    this.all.push(suspicion);
+    this.open[by]!.push(suspicion);
+  }
+
+  private end(now: Micros, by: Slot, ends: (one: Suspicion) => boolean = () => true): void {
+    for (const one of this.open[by]!) if (ends(one)) one.until = Math.max(now, one.since);
+    this.open[by] = this.open[by]!.filter(({ until }) => until === null);
+  }
+}

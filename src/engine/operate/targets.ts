@@ -1,0 +1,59 @@
+/** The thresholds of alerts and the targets of KPIs. All are assumptions, and the page lets the user edit them. */
+import type { Micros } from '../model.ts';
+
+/** Alerts are evaluated at whole multiples of this time. */
+export const TICK: Micros = 100_000;
+
+export const ALERTS = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
+export type AlertName = (typeof ALERTS)[number];
+
+/** An alert is raised while its signal is at or above its threshold. Requests count for `window` after they end. */
+export type Thresholds = Readonly<Record<AlertName | 'window', number>>;
+
+export const THRESHOLDS: Thresholds = {
+  suspicion: 1,
+  lag: 5_000_000,
+  violation: 1,
+  refusedWrites: 0.05,
+  errors: 0.01,
+  window: 5_000_000,
+};
+
+/** Each KPI's unit. A share must reach its target; a time or a count must not exceed it. */
+export const KPIS = {
+  availability: 'share',
+  consistentAnswers: 'share',
+  timeToDetect: 'time',
+  longestOutage: 'time',
+  lostWrites: 'count',
+  timeToConverge: 'time',
+  leaderChanges: 'count',
+  falseAlarms: 'count',
+} as const;
+export type KpiName = keyof typeof KPIS;
+/** A value is null where the run gave nothing to measure. */
+export type Kpis = Readonly<Record<KpiName, number | null>>;
+export type Targets = Readonly<Record<KpiName, number>>;
+
+const targets = (availability: number, consistentAnswers: number): Targets => ({
+  availability,
+  consistentAnswers,
+  timeToDetect: 2_000_000,
+  longestOutage: 5_000_000,
+  lostWrites: 0,
+  timeToConverge: 5_000_000,
+  leaderChanges: 2,
+  falseAlarms: 0,
+});
+
+export const TARGETS = {
+  fintech: /* @__PURE__ */ targets(0.999, 0.9999),
+  'e-commerce': /* @__PURE__ */ targets(0.9995, 0.995),
+  social: /* @__PURE__ */ targets(0.9999, 0.95),
+} as const;
+export type TargetPreset = keyof typeof TARGETS;
+
+export function meetsTarget(name: KpiName, value: number | null, all: Targets): boolean | null {
+  if (value === null) return null;
+  return KPIS[name] === 'share' ? value >= all[name] : value <= all[name];
+}

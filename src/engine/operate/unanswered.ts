@@ -1,0 +1,124 @@
+/** Finds why a request went unanswered, from evidence and from what its protocol declares that it needs. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Slot } from '../kernel/ports.ts';
+import type { Key } from '../model.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Reason } from './classes.ts';
+import type { Connectivity, Epoch } from './connectivity.ts';
+import type { Evidence, Mishap } from './evidence.ts';
+import type { Suspicions } from './suspicions.ts';
+import { TICK } from './targets.ts';
+
+interface Watched {
+  readonly simulation: Simulation;
+  readonly truth: Connectivity;
+  readonly evidence: Evidence;
+  readonly suspicions: Suspicions;
+  readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
+}
+
+/** Reasons that say that time ran out, or that agreement was not reached. Any other reason is a limit that refused. */
+const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
+const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
+
+function slotOf({ truth }: Watched, { service, replica }: OperationRecord): Slot {
+  return truth.world.services.find(({ name }) => name === service)!.slots[replica]!;
+}
+
+/** What the replica lacks in this epoch to serve a read or a write of the key; null if nothing. */
+function lackOf(
+  { simulation, truth }: Watched,
+  epoch: Epoch,
+  slot: Slot,
+  key: Key,
+  isRead: boolean,
+): Reason | null {
+  const { name, slots } = truth.world.services[truth.world.slots[slot]!.service]!;
+  const reached = slots.filter((other) => truth.reaches(epoch, slot, other));
+  const leaders = epoch.leaders.filter((leader) => slots.includes(leader));
+  if (leaders.some((leader) => reached.includes(leader))) return null;
+  const idOf = (one: Slot): string => simulation.scenario.hosts[truth.world.slots[one]!.host]!.id;
+  const hosts = reached.map(idOf);
+  const declared = simulation.powers(name, key, hosts)?.[reached.indexOf(slot)];
+  if (declared) return declared.read && (isRead || declared.write) ? null : 'no-quorum';
+  const hasMajority = simulation
+    .deciders(name, key, hosts)
+    .every((group) => 2 * group.filter((host) => hosts.includes(host)).length > group.length);
+  return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
+}
+
+/** The reasons that depend on who could reach whom while the client waited; null if all was within reach. */
+export function whyOutOfReach(watched: Watched, record: OperationRecord): Reason | null {
+  const { truth, evidence } = watched;
+  const { services, slots } = truth.world;
+  const { op, reply, place } = record;
+  const slot = slotOf(watched, record);
+  const epochs = truth.during(record.invokedAt, record.finishedAt);
+  if (epochs.some(({ live }) => !live[slot])) return 'replica-down';
+  if (epochs.some(({ components }) => components[place] !== components[slots[slot]!.site]))
+    return 'replica-unreachable';
+  const { mishaps, calls } = evidence.of(record.id);
+  const peersOf = (one: Slot): readonly Slot[] => services[slots[one]!.service]!.slots;
+  for (const epoch of epochs) {
+    const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
+    if (lack) return lack;
+    // A replica may ask for more than its mode does, as when a policy has raised the level.
+    const reached = peersOf(slot).filter((peer) => truth.reaches(epoch, slot, peer));
+    if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
+    const serves = (from: Slot, to: Slot): boolean =>
+      truth.reaches(epoch, from, to) && !lackOf(watched, epoch, to, op.key, false);
+    const isCutOff = ([from, to]: (typeof calls)[number]): boolean =>
+      epoch.live[from]! && !peersOf(to).some((peer) => serves(from, peer));
+    if (calls.some(isCutOff)) return 'service-unreachable';
+  }
+  if (record.why === 'timed-out' && mishaps.has('lost')) return 'messages-lost';
+  const isPartitioned = (epoch: Epoch): boolean =>
+    slots.some((_, other) => !truth.reaches(epoch, slot, other));
+  return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
+}
+
+/** Waiting in a queue is to blame if it takes this share of the time that the client waited. */
+const QUEUE_SHARE = 0.25;
+
+/** The reason for a request whose replica could reach all that it needed. Later events may supply the evidence. */
+export function whyWithinReach(watched: Watched, record: OperationRecord): Reason {
+  const { simulation, truth, evidence, suspicions } = watched;
+  const { why, invokedAt: from, finishedAt: to } = record;
+  const { mishaps, calls, activeUntil } = evidence.of(record.id);
+  if (why === 'overload' || mishaps.has('full')) return 'queue-full';
+  if (why === 'switched') return 'mode-switch';
+  if (isLimit(record)) return 'limit';
+  const slot = slotOf(watched, record);
+  const involved = [slot, ...calls.map(([, callee]) => callee)];
+  const services = [...new Set(involved.map((one) => truth.world.slots[one]!.service))];
+  const befell = (mishap: Mishap): boolean =>
+    services.some((service) => evidence.befell(service, mishap, from, to));
+  const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
+  const epochs = truth.during(from, to);
+  const isLeaderless = (service: number): boolean => {
+    const { slots } = truth.world.services[service]!;
+    const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
+    return elects && epochs.some(({ leaders }) => !leaders.some((one) => slots.includes(one)));
+  };
+  const isQueued = ({ backlog }: Watched['ticks'][number]): boolean =>
+    services.some((service) => backlog[service]! > QUEUE_SHARE * (to - from));
+  if (why === 'timed-out') {
+    if (befell('full')) return 'queue-full';
+    if (ticks.some(isQueued)) return 'queue-long';
+  }
+  if (services.some(isLeaderless)) return 'election';
+  if (why === 'timed-out' && befell('lost')) return 'messages-lost';
+  const suspectsWrongly = suspicions.all.some(
+    ({ by, of, since, until }) =>
+      by === slot &&
+      since <= to &&
+      (until ?? Infinity) >= from &&
+      (of === null || epochs.some((epoch) => truth.reaches(epoch, by, of))),
+  );
+  if (suspectsWrongly) return 'false-suspicion';
+  if (why === 'no-leader' || why === 'stepped-down') return 'election';
+  if (mishaps.has('contended')) return 'contention';
+  if (mishaps.has('misdirected')) return 'undetected';
+  if (activeUntil >= to || ticks.some(({ isSlowed }) => isSlowed)) return 'short-timeout';
+  return 'unknown';
+}

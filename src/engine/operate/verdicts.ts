@@ -1,0 +1,126 @@
+/** Reads the battery's verdicts and the readiness checklist off the incident reports of its runs. */
+import type { Micros } from '../model.ts';
+import type { Incident, TimedRun } from './incident.ts';
+import type { Targets } from './targets.ts';
+
+export const BATTERY_TESTS = [
+  'split-brain',
+  'latency-spike',
+  'isolation',
+  'partial-partition',
+  'cascade',
+  'monsoon',
+] as const;
+export type BatteryTest = (typeof BATTERY_TESTS)[number];
+
+export interface BatteryCase extends TimedRun {
+  /** `one-way` belongs to the partial partitions. The last three are for the checklist alone. */
+  readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
+  /** The places or hosts that the failure is about; for `load`, the multiple. */
+  readonly about: readonly string[];
+}
+
+export interface BatteryPlan {
+  readonly cases: readonly BatteryCase[];
+  /** When the failures begin and are repaired. */
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly hasQueues: boolean;
+  /** The shortest deadline of a client. */
+  readonly deadline: Micros;
+}
+
+/** Worst first. `untested`: the failure does not fit the scenario, or its run had no requests. */
+const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
+export type BatteryVerdict = (typeof VERDICTS)[number];
+
+export interface BatteryRun extends BatteryCase {
+  readonly incident: Incident;
+  readonly verdict: BatteryVerdict;
+}
+
+export function verdictOf({ broken, inconsistent, breached, requests }: Incident): BatteryVerdict {
+  if (broken.length > 0) return 'broken';
+  if (inconsistent > 0 || breached.length > 0) return 'not-promised';
+  return requests > 0 ? 'kept' : 'untested';
+}
+
+/** The runs whose incident reports are there, in the plan's order. */
+export const batteryRunsOf = (
+  { cases }: BatteryPlan,
+  incidents: readonly (Incident | null | undefined)[],
+): BatteryRun[] =>
+  cases.flatMap((one, at) => {
+    const incident = incidents[at];
+    return incident ? [{ ...one, incident, verdict: verdictOf(incident) }] : [];
+  });
+
+export const testsOf = (all: readonly BatteryRun[]) =>
+  BATTERY_TESTS.map((name) => {
+    const runs = all.filter(({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name);
+    const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
+    return { name, verdict: worst ?? 'untested', runs };
+  });
+
+export const ASKED_OF_RUNS = [
+  'choice',
+  'consensus',
+  'quorum',
+  'detection',
+  'conflicts',
+  'capacity',
+  'recovery',
+] as const;
+export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'budget'] as const;
+
+export interface ChecklistAnswer {
+  readonly name: (typeof ASKED_OF_RUNS)[number];
+  readonly answer: 'yes' | 'no' | 'unknown';
+  /** The run that decides it: the worst of those asked. */
+  readonly run: BatteryRun | null;
+  /** What was measured there, and what it is held against. */
+  readonly value: number | null;
+  readonly limit: number;
+}
+
+/** The availability of the site that fared worst. */
+export const worstSiteOf = ({ sites }: Incident) =>
+  sites
+    .map(({ site, requests, unanswered }) => ({ site, share: 1 - unanswered / requests }))
+    .sort((a, b) => a.share - b.share)[0];
+
+export function checklistOf(
+  plan: BatteryPlan,
+  all: readonly BatteryRun[],
+  targets: Targets,
+): ChecklistAnswer[] {
+  const of = (test: BatteryCase['test']): BatteryRun[] =>
+    all.filter((one) => one.test === test && one.verdict !== 'untested');
+  /** A run without a value has failed. A broken guarantee fails whatever its value. */
+  const ask = (
+    name: ChecklistAnswer['name'],
+    runs: readonly BatteryRun[],
+    measure: (incident: Incident) => number | null | undefined,
+    limit: number,
+    sign: 1 | -1 = 1,
+  ): ChecklistAnswer => {
+    const excess = ({ incident, verdict }: BatteryRun): number =>
+      verdict === 'broken' ? Number.MAX_VALUE : sign * ((measure(incident) ?? sign * 1e15) - limit);
+    const [run = null] = runs.toSorted((a, b) => excess(b) - excess(a));
+    const answer = run ? (excess(run) > 0 ? 'no' : 'yes') : 'unknown';
+    return { name, answer, run, value: (run && measure(run.incident)) ?? null, limit };
+  };
+  const onceConverged = ({ kpis }: Incident, lost: number | null) =>
+    kpis.timeToConverge === null ? null : lost;
+  const [isolated, split] = [of('isolation'), of('split-brain')];
+  const twice = of('load').filter(({ about }) => about[0] === '2');
+  return [
+    ask('choice', isolated, (one) => worstSiteOf(one)?.share, targets.availability, -1),
+    ask('consensus', of('leader-crash'), (one) => one.longestLeaderless, plan.deadline),
+    ask('quorum', isolated, (one) => one.longestAvoidableOutage, targets.longestOutage),
+    ask('detection', split, ({ kpis }) => kpis.timeToDetect, targets.timeToDetect),
+    ask('conflicts', split, (one) => onceConverged(one, one.kpis.lostWrites), targets.lostWrites),
+    ask('capacity', twice, ({ kpis }) => kpis.availability, targets.availability, -1),
+    ask('recovery', of('restart'), (one) => onceConverged(one, one.lostInCrashes), 0),
+  ];
+}

@@ -1,0 +1,103 @@
+/** Simulates a run with the observers that an incident report needs. They do not change the run or its trace hash. */
+import type { OperationRecord } from '../history/history.ts';
+import { isServed } from '../measure/availability.ts';
+import { LeadershipMeter } from '../measure/leadership.ts';
+import { SECOND } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
+import { Audit, hasAccounts } from '../scenario/audit.ts';
+import { createSimulation } from '../scenario/create.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Run } from '../scenario/types.ts';
+import type { Reason } from './classes.ts';
+import { Connectivity } from './connectivity.ts';
+import { Evidence } from './evidence.ts';
+import { ReplicationLag } from './replication-lag.ts';
+import { Suspicions } from './suspicions.ts';
+import { TICK } from './targets.ts';
+import { whyOutOfReach } from './unanswered.ts';
+
+/** The state of the run at a whole multiple of `TICK`. */
+export interface Tick {
+  /** The greatest replication lag, as of the last whole second. */
+  readonly lag: Micros;
+  /** By service: the longest time that an input would wait in a queue of its hosts. */
+  readonly backlog: readonly Micros[];
+  /** True if a link or a disk has been slowed down. */
+  readonly isSlowed: boolean;
+}
+
+export class Watch {
+  readonly simulation: Simulation;
+  readonly ticks: Tick[] = [{ lag: 0, backlog: [], isSlowed: false }];
+  /** The unanswered requests whose replica could not reach something that it needed. */
+  readonly outOfReach = new Map<OperationId, Reason>();
+  truth!: Connectivity;
+  suspicions!: Suspicions;
+  evidence!: Evidence;
+  leadership!: LeadershipMeter;
+  audit: Audit | null = null;
+  private readonly lag = new ReplicationLag();
+  private open: OperationId[] = [];
+  private seen = 0;
+
+  /** `end` overrides the scenario's duration, as in `SimulationOptions`. */
+  constructor(run: Run, end?: Micros) {
+    this.simulation = createSimulation(run, {
+      chronicle: false,
+      ...(end !== undefined && { end }),
+      observers: (replicas, { scenario, world }) => {
+        this.truth = new Connectivity(world, replicas);
+        this.suspicions = new Suspicions(this.truth, replicas);
+        this.evidence = new Evidence(this.truth);
+        this.leadership = new LeadershipMeter(world, replicas);
+        this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
+        const { truth, suspicions, evidence, leadership, audit } = this;
+        return [truth, suspicions, evidence, leadership, ...(audit ? [audit] : [])];
+      },
+    });
+  }
+
+  runUntil(time: Micros): this {
+    const { simulation, ticks } = this;
+    while (simulation.now < time) {
+      const next = ticks.length * TICK;
+      simulation.runUntil(Math.min(time, next));
+      this.judgeFinished();
+      if (next <= time) ticks.push(this.sample(next));
+    }
+    return this;
+  }
+
+  /** What a mode needs is asked of the running simulation, so a request is judged as soon as it has finished. */
+  private judgeFinished(): void {
+    const { simulation } = this;
+    const { operations } = simulation;
+    while (this.seen < operations.length) this.open.push(operations.at(this.seen++)!.id);
+    this.open = this.open.filter((id) => {
+      const record: OperationRecord = simulation.operation(id)!;
+      if (record.outcome === null) return true;
+      const reason = isServed(record) ? null : whyOutOfReach(this, record);
+      if (reason) this.outOfReach.set(id, reason);
+      return false;
+    });
+  }
+
+  private sample(now: Micros): Tick {
+    const { scenario, replicas, queues, faults } = this.simulation;
+    const services = this.truth.world.services.map(({ slots }) => slots.map((at) => replicas[at]!));
+    const backlog = Object.values(scenario.services).map(({ serviceMicros = 0 }, service) =>
+      Math.max(
+        ...services[service]!.map(
+          ({ host }) => (queues[host] ?? 0) * (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
+        ),
+      ),
+    );
+    return {
+      lag: now % SECOND === 0 ? this.lag.sample(now, services) : this.ticks.at(-1)!.lag,
+      backlog,
+      isSlowed:
+        Object.values(faults.fibres).some(({ extra, stormUntil }) => extra > 0 || stormUntil) ||
+        Object.values(faults.hosts).some(({ diskExtra }) => diskExtra > 0),
+    };
+  }
+}
