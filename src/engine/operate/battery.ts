@@ -145,10 +145,10 @@ export function planBattery(given: Run): BatteryPlan {
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
   // Without a service time no load can slow a host down, so a load test would pass whatever the system.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some((one) => one.serviceMicros);
-  for (const times of hasQueues ? [1, 2, 4] : []) {
-    const loaded = times === 1 ? calm : underLoad(calm, times);
-    if (loaded) add('load', [String(times)], null, loaded);
-  }
+  const twice = hasQueues && underLoad(calm, 2);
+  (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {
+    if (loaded) add('load', [String(1 << doublings)], null, loaded);
+  });
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return { cases, ...span, hasQueues, deadline };
 }

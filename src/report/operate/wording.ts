@@ -1,0 +1,177 @@
+/** The sentences about incidents, batteries and searches that the page and the command line share. */
+import { parseSetPath } from '../../engine/index.ts';
+import type { Intervention } from '../../engine/index.ts';
+import { KPIS, repairsFault, worstSiteOf } from '../../engine/internal.ts';
+import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../engine/internal.ts';
+import type { ChecklistAnswer, Goal, HostSuspicion } from '../../engine/internal.ts';
+import type { Incident, KpiName } from '../../engine/internal.ts';
+import { count, duration, list, moment } from '../../i18n/format.ts';
+import { nameOrId } from '../../i18n/names.ts';
+import type { OperateMessages } from '../../i18n/operate/en.ts';
+
+export interface Wording {
+  readonly says: OperateMessages;
+  /** The display name of an id. `place` also takes hosts and regions. */
+  readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
+}
+
+/** Rounds down, so that only a perfect share reads 100 %. */
+export const percent = (share: number): string =>
+  `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
+
+const FORMATS = { share: percent, time: duration, count };
+export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[name]](value);
+
+const LISTED = 4;
+
+export function someOf({ says }: Wording, items: readonly string[]): string {
+  if (items.length <= LISTED + 1) return list(items, says.and);
+  return `${items.slice(0, LISTED).join(', ')} ${says.more({ n: items.length - LISTED })}`;
+}
+
+export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
+  someOf(
+    w,
+    ids.map((id) => w.name(kind, id)),
+  );
+
+/** What happened, and to whom. */
+export function eventOf({ says, name }: Wording, one: Intervention): [string, string[]] {
+  const set = one.kind === 'set' ? parseSetPath(one.path) : null;
+  if (set) {
+    const label = says.events[repairsFault(one) ? 'normal' : set.what];
+    return [label, [name(set.what === 'disk' ? 'place' : 'link', set.id)]];
+  }
+  const label = nameOrId(says.events, one.kind);
+  if ('fibres' in one) return [label, one.fibres.map((id) => name('link', id))];
+  if ('pairs' in one)
+    return [label, one.pairs.map((pair) => pair.map((id) => name('place', id)).join(' → '))];
+  if ('client' in one) return [label, [name('person', one.client)]];
+  if ('host' in one) return [label, [name('place', one.host)]];
+  if ('hosts' in one) return [label, one.hosts.map((id) => name('place', id))];
+  return [label, 'mode' in one ? [name('mode', one.mode)] : []];
+}
+
+export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): string {
+  const { monitor } = w.says;
+  const by = w.name('place', host);
+  return of.length === 0
+    ? monitor.noMajority({ by })
+    : monitor.suspects({ by, of: namesOf(w, 'place', of) });
+}
+
+/** The guarantees that were broken, and the invariants that were breached without one. */
+export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
+  const { report, guarantees, and } = w.says;
+  const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
+  const named = (ids: readonly string[]) => ({
+    names: list(
+      ids.map((id) => nameOrId(guarantees, id)),
+      and,
+    ),
+  });
+  return [
+    ...(broken.length > 0 ? [report.broken(named(broken))] : []),
+    ...(others.length > 0 ? [report.notPromised(named(others))] : []),
+  ];
+}
+
+export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
+  const { kind, id, helps } = advice;
+  const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
+  const change = (harm: typeof helps) => says.advice[harm]({ from: before[harm], to: advice[harm] });
+  const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
+  return {
+    title: kind === 'no-bug' ? says.advice.noBug : kind === 'level' ? id : name(kind, id),
+    text: `${change(helps)}${joint}${change(other)}`,
+  };
+}
+
+export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun) {
+  const { battery, report } = w.says;
+  const places = about.map((id) => w.name('place', id));
+  const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
+  const cost =
+    incident.wrong === 0
+      ? report.fine({ n: incident.requests })
+      : `${report.wrong({ n: incident.wrong, of: incident.requests })} (${report.harm(incident)})`;
+  return {
+    title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
+    text: [...guaranteeLines(w, incident).slice(0, incident.broken.length > 0 || incident.inconsistent === 0 ? 1 : 0), cost].join(' '),
+  };
+}
+
+const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => string>> = {
+  choice: percent,
+  consensus: duration,
+  quorum: duration,
+  detection: duration,
+  conflicts: count,
+  capacity: percent,
+  recovery: count,
+};
+
+/** What was measured for a question of the checklist, or why nothing was. */
+export function answerText(
+  w: Wording,
+  { name, run, value, limit }: ChecklistAnswer,
+  plan: BatteryPlan,
+  all: readonly BatteryRun[],
+): string {
+  const { checklist: says, battery } = w.says;
+  if (!run && name === 'capacity') return plan.hasQueues ? says.noLoad : says.noQueues;
+  if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
+  if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
+  if (value === null) return name === 'detection' ? says.neverNoticed : says.neverConverged;
+  const site = name === 'choice' ? `${w.name('place', worstSiteOf(run.incident)!.site)}, ` : '';
+  const loads = all
+    .filter(({ test }) => test === 'load' && name === 'capacity')
+    .map(({ about, incident: { kpis, p99 } }) =>
+      says.load({
+        times: about[0]!,
+        share: percent(kpis.availability ?? 0),
+        p99: p99 === null ? '—' : duration(p99),
+      }),
+    );
+  const target = says.target({ limit: CHECKED[name](limit) });
+  return [`${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`, ...loads].join('; ');
+}
+
+export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
+  (['no', 'unknown'] as const).find((is) => answers.some(({ answer }) => answer === is)) ?? 'yes';
+
+/** The result of a search so far: its headline, the faults, and what they cause. */
+export function findingLines(w: Wording, goal: Goal, { tried, found, isOver }: BreakProgress) {
+  const { break: says, events, report } = w.says;
+  if (!found) return [(isOver ? says.none : says.searching)({ n: tried })];
+  const { faults, incident } = found;
+  const { firstViolation, causes, sites, kpis, broken } = incident;
+  const loser = causes.find(({ reason }) => reason === 'lost-write');
+  const silenced = sites.filter(({ longestOutage }) => longestOutage === kpis.longestOutage);
+  const effects = {
+    violation: firstViolation
+      ? (firstViolation.isRace ? says.race : says.disagree)({
+          who: namesOf(w, 'person', firstViolation.clients),
+        })
+      : guaranteeLines(w, incident).at(-1),
+    'lost-write': loser && says.lost({ who: w.name('person', loser.client) }),
+    outage: says.silenced({
+      where: namesOf(
+        w,
+        'place',
+        silenced.map(({ site }) => site),
+      ),
+    }),
+  };
+  const promise = broken.length > 0 ? guaranteeLines(w, incident)[0] : goal !== 'outage' && says.allowed;
+  const lines = [
+    faults.length === 0 ? says.noFault : says.faults({ n: faults.length, runs: tried }),
+    ...faults.map(({ kind, target, from, to }) => {
+      const what = `${kind === 'block' ? says.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
+      return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
+    }),
+    effects[goal],
+    promise,
+  ];
+  return [...new Set(lines.filter((line) => typeof line === 'string'))];
+}

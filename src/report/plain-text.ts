@@ -1,0 +1,42 @@
+/** A report as text for a terminal. */
+import { framed } from './report.ts';
+import type { Report, ReportElement, ReportNode } from './report.ts';
+
+const isBlock = (node: ReportNode): node is ReportElement =>
+  typeof node !== 'string' && !['b', 'strong', 'small', 'code'].includes(node.tag);
+
+const inline = (node: ReportNode): string =>
+  typeof node === 'string'
+    ? node
+    : node.tag === 'small'
+      ? ` [${node.children.map(inline).join('').trim()}]`
+      : node.children.map(inline).join('');
+
+/** Combining marks, such as most of Devanagari's vowel signs, take no column. */
+const widthOf = (text: string): number => text.replace(/\p{Mn}/gu, '').length;
+
+function tableLines({ children }: ReportElement): string[] {
+  const rows = children
+    .flatMap((part) => (part as ReportElement).children)
+    .map((row) => (row as ReportElement).children.map(linesOf));
+  const widths = rows[0]!.map((_, at) => Math.max(...rows.flatMap((row) => row[at]!.map(widthOf))));
+  return rows.flatMap((row) =>
+    Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
+      row
+        .map(({ [line]: text = '' }, at) => `  ${text}${' '.repeat(widths[at]! - widthOf(text))}`)
+        .join('')
+        .trimEnd(),
+    ),
+  );
+}
+
+function linesOf(node: ReportNode): string[] {
+  if (!isBlock(node)) return [inline(node)];
+  if (node.tag === 'table') return tableLines(node);
+  if (node.children.some(isBlock)) return node.children.filter(isBlock).flatMap(linesOf);
+  const text = node.children.map(inline).join('');
+  if (node.tag === 'h2' || node.attributes['class'] === 'report-foot') return ['', text];
+  return [node.tag === 'li' ? `  - ${text}` : text];
+}
+
+export const plainTextOf = (report: Report): string => `${linesOf(framed(report)).join('\n')}\n`;
