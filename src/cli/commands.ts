@@ -1,4 +1,5 @@
 import { CLI_WORDS } from '../i18n/cli/index.ts';
+import { battery, batteryUsage } from './battery.ts';
 import { check, checkUsage } from './check.ts';
 import { languageOf, simulateUsage } from './options.ts';
 import { scenarioJsonSchema } from './schema.ts';
@@ -27,6 +28,7 @@ export const CLI_COMMANDS = {
   simulate: { usage: simulateUsage, run: simulate },
   check: { usage: checkUsage, run: check },
   swarm: { usage: swarmUsage, run: swarm },
+  battery: { usage: batteryUsage, run: battery },
   systems: { usage: systemsUsage, run: systems },
   schema: {
     usage: schemaUsage,

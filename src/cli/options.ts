@@ -1,8 +1,10 @@
 import { parseArgs } from 'node:util';
+import type { ParseArgsConfig } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
 import { LINK_LANGUAGES } from '../share/link.ts';
-import type { Language } from '../engine/internal.ts';
+import { TARGETS } from '../engine/internal.ts';
+import type { Language, TargetPreset } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
@@ -27,6 +29,10 @@ export interface SimulateOptions {
   readonly updates: boolean;
   readonly trace: string | null;
   readonly printScenario: boolean;
+  readonly incident: boolean;
+  /** Print the incident report as a page to print. */
+  readonly html: boolean;
+  readonly targets: TargetPreset;
   readonly list: boolean;
   readonly help: boolean;
   readonly json: boolean;
@@ -34,8 +40,8 @@ export interface SimulateOptions {
 }
 
 export const simulateUsage = (invocation: CommandPrefix): string =>
-  `${invocation('simulate')} <name | file.json | link> [--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]... ` +
-  '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
+  `${invocation('simulate')} <name | file.json | link> ${RUN_USAGE} ` +
+  '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--incident [--html] [--targets NAME]] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
@@ -50,7 +56,7 @@ export function languageOf(argv: readonly string[]): Language {
 export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): SimulateOptions {
   const words = CLI_WORDS[languageOf(argv)];
   const { usage } = words;
-  const { values, positionals } = parsed(argv, words);
+  const { values, positionals } = parsed(argv, words, OPTIONS);
   if (positionals.length > 1)
     throw new UsageError(usage.oneScenario({ given: positionals.join(', ') }));
   const what = positionals[0] ?? null;
@@ -64,12 +70,23 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
     throw new UsageError(usage.recordsOneRun);
   }
   const printScenario = values['print-scenario'] ?? false;
-  const idle = (['runs', 'readings', 'until', 'history', 'trace'] as const).find(
+  const idle = (['runs', 'readings', 'until', 'history', 'trace', 'incident'] as const).find(
     (name) => name in values,
   );
   if (printScenario && idle) throw new UsageError(usage.printsOnly({ option: `--${idle}` }));
+  if (values.incident && runs !== null) throw new UsageError(usage.incidentOfOneRun);
+  const lone = (['html', 'targets'] as const).find((name) => name in values && !values.incident);
+  if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, other: '--incident' }));
+  if (values.html && values.json) throw new UsageError(usage.notBoth({ option: '--html', other: '--json' }));
+  return { ...optionsFrom(values, words), what, runs, readings };
+}
+
+type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
+
+/** Other commands that take a scenario pass the options that they share with `simulate`. */
+export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   return {
-    what,
+    what: null,
     mode: values.mode === undefined ? null : (choice(words, '--mode', values.mode, MODES) as Mode),
     strategy: values.strategy ?? null,
     settings: (values.set ?? []).map((text) => setting(words, text)),
@@ -79,12 +96,15 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
         ? null
         : integerOption(words, '--seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
     until: values.until === undefined ? null : until(words, values.until),
-    runs,
-    readings,
+    runs: null,
+    readings: null,
     history: values.history ?? null,
     updates: values.updates === true,
     trace: values.trace ?? null,
-    printScenario,
+    printScenario: values['print-scenario'] ?? false,
+    incident: values.incident ?? false,
+    html: values.html ?? false,
+    targets: choice(words, '--targets', values.targets ?? 'fintech', Object.keys(TARGETS)) as TargetPreset,
     list: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
@@ -92,30 +112,41 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   };
 }
 
-function parsed(argv: readonly string[], words: CliWords) {
+/** The options that change a run, and those that every command has. */
+export const RUN_OPTIONS = {
+  mode: { type: 'string' },
+  strategy: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  'as-shipped': { type: 'boolean' },
+  lang: { type: 'string' },
+  json: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+export const RUN_USAGE = '[--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]...';
+
+const OPTIONS = {
+  ...RUN_OPTIONS,
+  seed: { type: 'string' },
+  until: { type: 'string' },
+  runs: { type: 'string' },
+  readings: { type: 'string', multiple: true },
+  history: { type: 'string' },
+  updates: { type: 'boolean' },
+  trace: { type: 'string' },
+  incident: { type: 'boolean' },
+  html: { type: 'boolean' },
+  targets: { type: 'string' },
+  'print-scenario': { type: 'boolean' },
+  list: { type: 'boolean' },
+} as const;
+
+export function parsed<const Options extends NonNullable<ParseArgsConfig['options']>>(
+  argv: readonly string[],
+  words: CliWords,
+  options: Options,
+) {
   try {
-    return parseArgs({
-      args: joinNegativeValues(argv),
-      allowPositionals: true,
-      options: {
-        mode: { type: 'string' },
-        strategy: { type: 'string' },
-        set: { type: 'string', multiple: true },
-        'as-shipped': { type: 'boolean' },
-        seed: { type: 'string' },
-        until: { type: 'string' },
-        runs: { type: 'string' },
-        readings: { type: 'string', multiple: true },
-        history: { type: 'string' },
-        updates: { type: 'boolean' },
-        trace: { type: 'string' },
-        lang: { type: 'string' },
-        'print-scenario': { type: 'boolean' },
-        list: { type: 'boolean' },
-        json: { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    });
+    return parseArgs({ args: joinNegativeValues(argv), allowPositionals: true, options });
   } catch (error) {
     throw optionError(error, words);
   }

@@ -11,6 +11,7 @@ import {
 import { SERIAL_PROFILE } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
+import { BREAK_OPTIONS, breakScenario, breakUsage } from './break.ts';
 import { choice, languageOf, optionError, integerOption } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
@@ -20,12 +21,14 @@ import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const swarmUsage = (invocation: CommandPrefix): string =>
   `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--serial] [--bug NAME] ` +
-  '[--sound] [--all] [--table] [--list-bugs] [--list-promises] [--json] [--lang en|hi-Latn|hi] [--help]';
+  `[--sound] [--all] [--table] [--list-bugs] [--list-promises] [${breakUsage}] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 1000;
 /** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
+/** The options about drawn systems, which do not apply to a given one. */
+const DRAWING = ['protocol', 'serial', 'bug', 'sound', 'all', 'table', 'list-bugs', 'list-promises'];
 const PROTOCOLS = [...new Set(MODES.map((mode) => modePreset(mode).protocol))];
 
 export async function swarm(
@@ -37,6 +40,14 @@ export async function swarm(
   const values = parsed(argv, words);
   choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
   if (values.help) return `${swarmUsage(invocation)}\n`;
+  const isGiven = (name: string): boolean => name in values;
+  if (values.scenario !== undefined) {
+    const other = DRAWING.find(isGiven);
+    if (other) throw new UsageError(words.usage.notBoth({ option: '--scenario', other: `--${other}` }));
+    return breakScenario(values.scenario, values, words);
+  }
+  const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);
+  if (lone) throw new UsageError(words.usage.needs({ option: `--${lone}`, other: '--scenario' }));
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
@@ -96,8 +107,7 @@ function parsed(argv: readonly string[], words: CliWords) {
     return parseArgs({
       args: [...argv],
       options: {
-        runs: { type: 'string' },
-        from: { type: 'string' },
+        ...BREAK_OPTIONS,
         protocol: { type: 'string' },
         serial: { type: 'boolean' },
         bug: { type: 'string' },
@@ -106,9 +116,6 @@ function parsed(argv: readonly string[], words: CliWords) {
         table: { type: 'boolean' },
         'list-bugs': { type: 'boolean' },
         'list-promises': { type: 'boolean' },
-        lang: { type: 'string' },
-        json: { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
       },
     }).values;
   } catch (error) {

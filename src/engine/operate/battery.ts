@@ -74,16 +74,16 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   return { host: leader ? scenario.hosts[leader.host]!.id : services[0]!.hosts[0]!, leads: !!leader };
 }
 
-/** The leader's place, and its neighbours for as long as they hold no more than half of the hosts. */
-function minorityAround(scenario: Scenario, places: readonly Place[]): Place[] {
+/** The first place, and its neighbours for as long as they hold no more than half of `peers`. */
+function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = (place: Place): boolean =>
     scenario.fibres.some(({ a, b }) =>
       side.some(({ sites }) => sites.some((site) => (site === a && place.sites.includes(b)) || (site === b && place.sites.includes(a)))),
     );
   for (const place of places.slice(1)) {
-    const hosts = [...side, place].flatMap((one) => one.hosts);
-    if (touches(place) && 2 * hosts.length <= scenario.hosts.length) side.push(place);
+    const held = [...side, place].flatMap(({ hosts }) => hosts.filter((id) => peers.includes(id)));
+    if (touches(place) && 2 * held.length <= peers.length) side.push(place);
   }
   return side;
 }
@@ -120,10 +120,11 @@ export function planBattery(given: Run): BatteryPlan {
   const { hosts: peers } = Object.values(scenario.services).find(
     ({ hosts }) => hosts.includes(leader.host) && (hosts.length > 1 || !leader.leads),
   )!;
-  const other = places.slice(1).find(({ hosts }) => hosts.some((host) => peers.includes(host))) ?? places[1];
+  const ofPeers = places.filter(({ hosts }) => hosts.some((host) => peers.includes(host)));
+  const [, other] = ofPeers.length > 1 ? ofPeers : places;
   const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(0, Math.floor(peers.length / 2) + 1);
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
-  const side = minorityAround(scenario, places);
+  const side = minorityAround(scenario, ofPeers, peers);
   const cases: BatteryCase[] = [];
   const add = (test: BatteryCase['test'], about: readonly string[], faults: Intervention[] | null, base = calm) => {
     if (faults?.length === 0) return;
@@ -138,6 +139,9 @@ export function planBattery(given: Run): BatteryPlan {
     add('partial-partition', ids([home, other]), apart(home, other, span));
     add('one-way', ids([home, other]), apart(home, other, span, true));
   }
+  // Another service hears the calls, but its answers are lost.
+  const callee = places.find((place) => !ofPeers.includes(place));
+  if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
   add('cascade', majority, crashes(majority, from, every, to));
   add('monsoon', [], stormOver(scenario, span));
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));

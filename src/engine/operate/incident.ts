@@ -185,7 +185,7 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
   const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what.at;
   const { convergedAt, lostWrites, violations, latency } = measures;
-  const leaders = watch.leadership.until(now);
+  const leaders = watch.leadership.until(now).filter(({ service }) => scenario.services[service]!.hosts.length > 1);
   const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
   return {
     at: now,

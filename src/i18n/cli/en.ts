@@ -5,6 +5,10 @@ export const en = {
       `No command "${p.name}"; there are ${p.known}.`,
     oneScenario: (p: { given: string }) => `One scenario at a time: ${p.given}.`,
     whatToSimulate: (p: { usage: string }) => `What to simulate? ${p.usage}`,
+    incidentOfOneRun: '--incident reports on one run: leave out --runs and --readings.',
+    needs: (p: { option: string; other: string }) => `${p.option} needs ${p.other}.`,
+    notBoth: (p: { option: string; other: string }) => `${p.option} does not go with ${p.other}: leave one out.`,
+    whatToTest: (p: { usage: string }) => `What to test? ${p.usage}`,
     recordsOneRun: '--history and --trace record one run: leave out --runs.',
     printsOnly: (p: { option: string }) => `--print-scenario runs nothing: leave out ${p.option}.`,
     printsSystem:
@@ -37,6 +41,7 @@ export const en = {
     simulate: 'Runs a scenario, a saved run or a link.',
     check: 'Checks recorded histories for consistency.',
     swarm: 'Searches random systems and faults for broken guarantees.',
+    battery: 'Tests a system against six failures, and answers the readiness checklist.',
     systems: 'Measures the claims of the built-in systems.',
     schema: 'Prints the JSON Schema of scenario files.',
   },

@@ -6,6 +6,10 @@ export const hiLatn: CliMessages = {
     noCommand: (p) => `"${p.name}" naam ka koi command nahi hai; yeh hain: ${p.known}.`,
     oneScenario: (p) => `Ek baar mein ek hi scenario: ${p.given}.`,
     whatToSimulate: (p) => `Kya simulate karna hai? ${p.usage}`,
+    incidentOfOneRun: '--incident ek hi run ki report deta hai: --runs aur --readings hata dijiye.',
+    needs: (p) => `${p.option} ke saath ${p.other} bhi dijiye.`,
+    notBoth: (p) => `${p.option} aur ${p.other} saath nahi chalte: ek hata dijiye.`,
+    whatToTest: (p) => `Kya test karna hai? ${p.usage}`,
     recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
     printsOnly: (p) => `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
     printsSystem:
@@ -35,6 +39,7 @@ export const hiLatn: CliMessages = {
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
+    battery: 'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
   },

@@ -6,6 +6,10 @@ export const hi: CliMessages = {
     noCommand: (p) => `"${p.name}" नाम की कोई कमांड नहीं है; ये हैं: ${p.known}।`,
     oneScenario: (p) => `एक बार में एक ही सिनेरियो: ${p.given}।`,
     whatToSimulate: (p) => `क्या सिमुलेट करना है? ${p.usage}`,
+    incidentOfOneRun: '--incident एक ही रन की रिपोर्ट देता है: --runs और --readings हटा दीजिए।',
+    needs: (p) => `${p.option} के साथ ${p.other} भी दीजिए।`,
+    notBoth: (p) => `${p.option} और ${p.other} साथ नहीं चलते: एक हटा दीजिए।`,
+    whatToTest: (p) => `क्या टेस्ट करना है? ${p.usage}`,
     recordsOneRun: '--history और --trace एक ही रन रिकॉर्ड करते हैं: --runs हटा दीजिए।',
     printsOnly: (p) => `--print-scenario से कुछ चलता नहीं है: ${p.option} हटा दीजिए।`,
     printsSystem:
@@ -33,6 +37,7 @@ export const hi: CliMessages = {
     simulate: 'सिनेरियो, सेव किया हुआ रन या लिंक चलाती है।',
     check: 'रिकॉर्ड की हुई हिस्ट्री की consistency जाँचती है।',
     swarm: 'रैंडम सिस्टम और ख़राबियों में टूटी हुई guarantee ढूँढती है।',
+    battery: 'सिस्टम को छह गड़बड़ियों में परखता है, और तैयारी की चेकलिस्ट के जवाब देता है।',
     systems: 'बने-बनाए सिस्टम के दावे नापकर देखती है।',
     schema: 'सिनेरियो फ़ाइलों का JSON Schema छापती है।',
   },

@@ -83,8 +83,9 @@ export const en = {
     stillRaised: 'still raised',
     falseAlarm: 'false alarm',
     firstOf: (p: { who: string }) => `First hit: ${p.who}`,
+    repeat: 'This link repeats the run',
     footer:
-      'Measured in a simulation, not on a real system. Targets and alert thresholds are assumed. The run’s link repeats it exactly.',
+      'Measured in a simulation, not on a real system. Targets and alert thresholds are assumed.',
   },
   advice: {
     title: 'Advice',

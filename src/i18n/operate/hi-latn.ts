@@ -81,8 +81,9 @@ export const hiLatn: OperateMessages = {
     stillRaised: 'abhi bhi baj raha hai',
     falseAlarm: 'false alarm',
     firstOf: (p) => `Pehla asar ${p.who} par`,
+    repeat: 'Is link se yahi run dobara chalta hai',
     footer:
-      'Yeh simulation mein naapa gaya hai, asli system par nahi. Targets aur alerts ki seemayein maani hui hain. Run ka link ise hu-ba-hu dohrata hai.',
+      'Yeh simulation mein naapa gaya hai, asli system par nahi. Targets aur alerts ki seemayein maani hui hain.',
   },
   advice: {
     title: 'Salah',

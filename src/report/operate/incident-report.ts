@@ -102,6 +102,9 @@ export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, ta
 
 export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
 
+/** A longer link would take more of the paper than the report. */
+const LINK_MAX = 600;
+
 export interface IncidentFacts {
   readonly language: string;
   readonly system: string;
@@ -110,6 +113,8 @@ export interface IncidentFacts {
   readonly seed: number;
   readonly incident: Incident;
   readonly targets: Targets;
+  /** The run's link; null if it is too large for one. */
+  readonly link: string | null;
   /** Null if nothing was rerun. `before` is the incident that the reruns were compared with. */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }
@@ -142,6 +147,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
         section(kpis.title, table(kpis.heads, kpiRows)),
         incident.events.length + incident.alerts.length + incident.wrong > 0 &&
           timelineOf(w, incident),
+        facts.link !== null && facts.link.length <= LINK_MAX && section(report.repeat, el('p', el('code', facts.link))),
       ],
     ],
     footer: report.footer,

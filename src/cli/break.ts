@@ -1,0 +1,70 @@
+/** `swarm --scenario`: searches one given system for the fewest faults that harm it. */
+import { BREAK_RUNS, GOALS } from '../engine/internal.ts';
+import type { Goal } from '../engine/internal.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { findingLines } from '../report/operate/wording.ts';
+import { chosenRun, printed } from './chosen-run.ts';
+import { inMs, incidentJson, linkTo, setupOf, wordingIn } from './incident.ts';
+import { RUN_OPTIONS, RUN_USAGE, choice, integerOption, optionsFrom } from './options.ts';
+import type { parsed } from './options.ts';
+import { runTasks } from './tasks.ts';
+import { forTerminal } from './usage.ts';
+import type { CommandResult } from './usage.ts';
+
+export const breakUsage = `--scenario <name | file.json | link> [--goal ${GOALS.join('|')}] ${RUN_USAGE}`;
+
+export const BREAK_OPTIONS = {
+  ...RUN_OPTIONS,
+  scenario: { type: 'string' },
+  goal: { type: 'string' },
+  runs: { type: 'string' },
+  from: { type: 'string' },
+} as const;
+
+const RUNS_MAX = 100_000;
+
+export async function breakScenario(
+  what: string,
+  values: ReturnType<typeof parsed<typeof BREAK_OPTIONS>>['values'],
+  cli: CliWords,
+): Promise<CommandResult> {
+  const options = optionsFrom(values, cli);
+  const runs = integerOption(cli, '--runs', values.runs ?? String(BREAK_RUNS), 1, RUNS_MAX);
+  const from = integerOption(cli, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
+  const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as Goal];
+  const chosen = chosenRun(what, options, cli);
+  const w = wordingIn(options.language);
+  const progress = await runTasks(
+    'break',
+    goals.map((goal) => ({ run: chosen.run, goal, runs, from })),
+    (n) => w.says.battery.progress({ n, of: goals.length * runs }),
+  );
+  const results = goals.map((goal, at) => ({ goal, ...progress[at]!.at(-1)! }));
+  const findings = results.map(({ goal, tried, found }) => ({
+    goal,
+    runs: tried,
+    found: found && {
+      seed: found.run.seed,
+      faults: found.faults.map(({ kind, target, ...span }) => ({
+        kind,
+        target,
+        fromMs: inMs(span.from),
+        toMs: inMs(span.to),
+      })),
+      requests: found.requests,
+      incident: incidentJson(found.incident),
+      link: linkTo(found),
+    },
+  }));
+  const lines = results.flatMap((one) => [
+    '',
+    w.says.break.goals[one.goal],
+    ...[...findingLines(w, one.goal, one), ...(one.found ? [linkTo(one.found) ?? cli.swarm.noLink] : [])].map((line) => `  ${line}`),
+  ]);
+  const { name: scenario } = chosen.scenario;
+  const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join('\n');
+  // Enough cuts silence any consistent system, so an outage is a failure only if it was asked for.
+  const isFailure = results.some(({ goal, found }) => found && (goal !== 'outage' || goals.length === 1));
+  const result = options.json ? { scenario, findings } : forTerminal(text);
+  return { ...printed(result, chosen.warnings, [], cli), code: isFailure ? 1 : 0 };
+}

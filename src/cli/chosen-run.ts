@@ -1,0 +1,77 @@
+/** The run that a command's argument and options describe, and the printing of its warnings. */
+import { AS_SHIPPED, STRATEGY, resolveScenario, respelledRun, withPlainTimes } from '../engine/index.ts';
+import type { Micros, Run, Scenario } from '../engine/index.ts';
+import { systemOf, COMMON_READINGS } from '../engine/internal.ts';
+import type { Readings } from '../engine/internal.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { choice } from './options.ts';
+import type { SimulateOptions } from './options.ts';
+import { sourceRun } from './source.ts';
+import type { Warning } from './source.ts';
+import { UsageError, problemLine } from './usage.ts';
+import type { CommandResult } from './usage.ts';
+import { warningsOf } from './warnings.ts';
+
+export interface Chosen {
+  readonly run: Run;
+  readonly scenario: Scenario;
+  readonly end: Micros;
+  readonly readings: Readings;
+  readonly warnings: readonly Warning[];
+}
+
+export function chosenRun(what: string, options: SimulateOptions, words: CliWords): Chosen {
+  const source = sourceRun(what, words);
+  const { mode, ...given } = source.run;
+  // With `--strategy`, leave the mode to the strategy, unless `--mode` is also given.
+  const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
+  const typed: Run = {
+    ...given,
+    ...(requestedMode !== undefined && { mode: requestedMode }),
+    ...(options.seed === null ? {} : { seed: options.seed }),
+    settings: [
+      ...given.settings,
+      ...(options.strategy === null ? [] : [{ path: STRATEGY, value: options.strategy }]),
+      ...(options.asShipped ? [{ path: AS_SHIPPED, value: true }] : []),
+      ...options.settings,
+    ],
+  };
+  const run = withPlainTimes(resolveScenario(typed).ok ? typed : (respelledRun(typed) as Run));
+  const scenario = resolveScenario(run);
+  if (!scenario.ok) {
+    const { problem } = scenario;
+    throw new UsageError(`${source.place(run, problem.path)}${problemLine(words, problem)}`);
+  }
+  // A saved run may extend past the scenario's duration; simulate up to the saved time.
+  const end = options.until ?? Math.max(scenario.value.duration, source.saved);
+  const warnings = warningsOf(run, scenario.value, end, options, source, words);
+  const all = {
+    ...COMMON_READINGS,
+    ...systemOf(run.scenario)?.record.readings,
+  };
+  const known = Object.keys(all);
+  const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
+  const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
+  return { run, scenario: scenario.value, end, readings, warnings };
+}
+
+export function printed(
+  result: string | object,
+  ofInput: readonly Warning[],
+  ofRun: readonly string[],
+  cli: CliWords,
+): CommandResult {
+  const warnings = [...ofInput, ...ofRun.map((text) => ({ text, place: '' }))];
+  const lines = warnings.map(({ place, text }) => cli.warnings.line({ text: `${place}${text}` }));
+  return {
+    text:
+      typeof result === 'string'
+        ? result
+        : json({ ...result, warnings: warnings.map(({ text }) => text) }),
+    code: 0,
+    complaint: lines.length > 0 ? lines.join('\n') : null,
+  };
+}
+
+export const json = (value: unknown): string => `${JSON.stringify(value)}\n`;
+

@@ -1,0 +1,118 @@
+/** `simulate --incident`, and what the other operating commands share with it. */
+import { MODES, modeOf, strategyOf } from '../engine/index.ts';
+import type { Micros } from '../engine/index.ts';
+import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
+import type { Incident, Language, TimedRun } from '../engine/internal.ts';
+import { en } from '../i18n/operate/en.ts';
+import { hiLatn } from '../i18n/operate/hi-latn.ts';
+import { hi } from '../i18n/operate/hi.ts';
+import { modeLabelsIn } from '../i18n/protocols/index.ts';
+import { htmlOf } from '../report/html.ts';
+import { KPI_NAMES, incidentReport } from '../report/operate/incident-report.ts';
+import type { Wording } from '../report/operate/wording.ts';
+import { plainTextOf } from '../report/plain-text.ts';
+import { encodeLink } from '../share/link.ts';
+import type { Chosen } from './chosen-run.ts';
+import type { SimulateOptions } from './options.ts';
+import type { RunReport } from './report.ts';
+import { runTasks } from './tasks.ts';
+import { forTerminal } from './usage.ts';
+
+/** The command line shows ids, which are what its options take. */
+export const wordingIn = (language: Language): Wording => ({
+  says: { en, 'hi-Latn': hiLatn, hi }[language],
+  name: (kind, id) => {
+    const mode = kind === 'mode' && MODES.find((each) => each === id);
+    return mode ? modeLabelsIn(language)[mode].term : id;
+  },
+});
+
+export const setupOf = ({ name }: Wording, { run, scenario }: Chosen): string =>
+  String(strategyOf(run) ?? name('mode', modeOf(scenario)));
+
+/** A link that opens the run at its end; null if it is too large. */
+export function linkTo({ run, until }: TimedRun): string | null {
+  const link = encodeLink({ run, playhead: until });
+  return link.ok ? link.value : null;
+}
+
+export const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
+
+export function incidentJson(incident: Incident) {
+  const { requests, wrong, unanswered, inconsistent, classes, broken, kpis } = incident;
+  return {
+    requests,
+    wrong,
+    unanswered,
+    inconsistent,
+    classes,
+    broken,
+    kpis: Object.fromEntries(
+      KPI_NAMES.map((name) =>
+        KPIS[name] === 'time' ? [`${name}Ms`, inMs(kpis[name])] : [name, kpis[name]],
+      ),
+    ),
+  };
+}
+
+function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
+  return {
+    causes: causes.map(({ first, last, why: _, ...rest }) => ({
+      ...rest,
+      firstMs: inMs(first),
+      lastMs: inMs(last),
+    })),
+    sites: sites.map(({ longestOutage, ...rest }) => ({
+      ...rest,
+      longestOutageMs: inMs(longestOutage),
+    })),
+    events: events.map(({ what, noticedAt }) => ({
+      kind: what.kind,
+      atMs: inMs(what.at),
+      noticedAtMs: inMs(noticedAt),
+    })),
+    suspicions: suspicions.map(({ by, of, since, until, faultSince }) => ({
+      by,
+      of,
+      sinceMs: inMs(since),
+      untilMs: inMs(until),
+      faultSinceMs: inMs(faultSince),
+    })),
+    alerts: alerts.map(({ name, raised, cleared, isTrue }) => ({
+      name,
+      raisedMs: inMs(raised),
+      clearedMs: inMs(cleared),
+      isTrue,
+    })),
+  };
+}
+
+export async function incidentOutput(chosen: Chosen, options: SimulateOptions, report: RunReport) {
+  const { run, scenario, end: until } = chosen;
+  const w = wordingIn(options.language);
+  const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
+  const others = incident.wrong > 0 ? alternativesTo(run, scenario) : [];
+  const reruns = await runTasks(
+    'incident',
+    others.map((other) => ({ run: other.run, until })),
+    (n) => w.says.battery.progress({ n, of: others.length }),
+  );
+  const list = adviceOf(incident, others, reruns.flat());
+  const targets = TARGETS[options.targets];
+  if (options.json) {
+    const missed = KPI_NAMES.filter((name) => meetsTarget(name, incident.kpis[name], targets) === false);
+    const advice = list.map(({ run: other, ...rest }) => ({ ...rest, link: linkTo({ run: other, until }) }));
+    return { ...report, incident: { ...incidentJson(incident), missed, ...detailsJson(incident), advice } };
+  }
+  const printable = incidentReport(w, {
+    language: options.language,
+    system: scenario.name,
+    setup: setupOf(w, chosen),
+    seed: run.seed,
+    incident,
+    targets,
+    advice: incident.wrong > 0 ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident } : null,
+    link: report.link,
+  });
+  return options.html ? htmlOf(printable) : forTerminal(plainTextOf(printable));
+}
