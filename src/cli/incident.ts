@@ -2,7 +2,7 @@
 import { MODES, modeOf, strategyOf } from '../engine/index.ts';
 import type { Micros } from '../engine/index.ts';
 import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
-import type { Incident, Language, TimedRun } from '../engine/internal.ts';
+import type { Incident, Language } from '../engine/internal.ts';
 import { en } from '../i18n/operate/en.ts';
 import { hiLatn } from '../i18n/operate/hi-latn.ts';
 import { hi } from '../i18n/operate/hi.ts';
@@ -11,7 +11,7 @@ import { htmlOf } from '../report/html.ts';
 import { KPI_NAMES, incidentReport } from '../report/operate/incident-report.ts';
 import type { Wording } from '../report/operate/wording.ts';
 import { plainTextOf } from '../report/plain-text.ts';
-import { encodeLink } from '../share/link.ts';
+import { linkTo } from '../share/link-to.ts';
 import type { Chosen } from './chosen-run.ts';
 import type { SimulateOptions } from './options.ts';
 import type { RunReport } from './report.ts';
@@ -29,12 +29,6 @@ export const wordingIn = (language: Language): Wording => ({
 
 export const setupOf = ({ name }: Wording, { run, scenario }: Chosen): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
-
-/** A link that opens the run at its end; null if it is too large. */
-export function linkTo({ run, until }: TimedRun): string | null {
-  const link = encodeLink({ run, playhead: until });
-  return link.ok ? link.value : null;
-}
 
 export const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
 

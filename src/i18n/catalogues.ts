@@ -133,6 +133,12 @@ export const loadMeters = catalogueLoader({
   hi: () => import('./meters/hi.ts'),
 });
 
+export const loadOperate = catalogueLoader({
+  en: () => import('./operate/en.ts'),
+  'hi-Latn': () => import('./operate/hi-latn.ts'),
+  hi: () => import('./operate/hi.ts'),
+});
+
 export const loadPanels = catalogueLoader({
   en: () => import('./panels/en.ts'),
   'hi-Latn': () => import('./panels/hi-latn.ts'),

@@ -130,7 +130,14 @@ export function* searchForBreak({ run: given, goal, runs, from = 1 }: BreakQuest
     if (holds(drawn)) {
       const trial = shrunk(drawn, holds);
       const { faults, requests } = trial;
-      found = { run: runOf(trial), until, faults, requests: requests.length, incident: incidentIn(trial) };
+      const incident = incidentIn(trial);
+      const moments = {
+        violation: incident.firstViolation && incident.firstViolation.at + GRAIN,
+        'lost-write': null,
+        outage: Math.min(until, ...faults.map(({ to }) => to - 1)),
+      };
+      const moment = moments[goal] ?? until;
+      found = { run: runOf(trial), until, moment, faults, requests: requests.length, incident };
     }
     const isOver = tried === runs || found?.faults.length === 0;
     yield { tried, found, isOver };

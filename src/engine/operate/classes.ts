@@ -40,7 +40,11 @@ export type Anomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
 
+/** Sets the loss or delay of a link, or the delay of a disk. */
+const isCondition = (one: Intervention): one is Extract<Intervention, { kind: 'set' }> =>
+  one.kind === 'set' && /^(fibres|hosts)\./.test(one.path);
+
 export const beginsFault = (one: Intervention): boolean =>
-  one.kind === 'set' ? one.value > 0 : FAULTS.includes(one.kind);
+  isCondition(one) ? one.value > 0 : FAULTS.includes(one.kind);
 export const repairsFault = (one: Intervention): boolean =>
-  one.kind === 'set' ? one.value === 0 : REPAIRS.includes(one.kind);
+  isCondition(one) ? one.value === 0 : REPAIRS.includes(one.kind);

@@ -27,6 +27,8 @@ export interface Fault {
 }
 
 export interface Finding extends TimedRun {
+  /** The moment that shows it best on the map. */
+  readonly moment: Micros;
   readonly faults: readonly Fault[];
   /** The number of requests that the search added to the scenario's own traffic. */
   readonly requests: number;

@@ -7,6 +7,8 @@ export const en = {
   failed: 'The measuring broke off. Close this panel and open it again.',
   more: (p: { n: number }) => `and ${count(p.n)} more`,
   open: 'Open on the map',
+  stop: 'Stop',
+  numberUpTo: (p: { most: number }) => `A number from 0 to ${count(p.most)}`,
   monitor: {
     lead: 'Only what the machines can know. Cut a cable and watch them notice.',
     alerts: 'Alerts',
@@ -169,6 +171,9 @@ export const en = {
     loss: 'Packet loss',
     extra: 'Extra delay',
     disk: 'Slow disk',
+    rate: 'Waiting room’s rate changed',
+    transfer: 'Leadership transferred',
+    takeover: 'Takeover',
     normal: 'Back to normal',
     move: 'Client moved',
     members: 'Membership changed',

@@ -9,6 +9,8 @@ export const hiLatn: OperateMessages = {
   failed: 'Naapna beech mein ruk gaya. Yeh panel band karke phir se kholiye.',
   more: (p) => `aur ${count(p.n)} baaki`,
   open: 'Map par kholiye',
+  stop: 'Rokiye',
+  numberUpTo: (p) => `0 se ${count(p.most)} tak ka number likhiye`,
   monitor: {
     lead: 'Sirf wahi jo machines jaan sakti hain. Ek cable kaatiye aur dekhiye unhe kab pata chalta hai.',
     alerts: 'Alerts',
@@ -165,6 +167,9 @@ export const hiLatn: OperateMessages = {
     loss: 'Packet loss',
     extra: 'Deri badhi',
     disk: 'Disk dheemi hui',
+    rate: 'Waiting room ki raftaar badli',
+    transfer: 'Leadership saunpi gayi',
+    takeover: 'Takeover',
     normal: 'Phir se normal',
     move: 'Client ki jagah badli',
     members: 'Membership badli',

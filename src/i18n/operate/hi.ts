@@ -9,6 +9,8 @@ export const hi: OperateMessages = {
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.n)} बाकी`,
   open: 'नक्शे पर खोलिए',
+  stop: 'रोकिए',
+  numberUpTo: (p) => `0 से ${count(p.most)} तक की संख्या लिखिए`,
   monitor: {
     lead: 'सिर्फ़ वही जो मशीनें जान सकती हैं। एक केबल काटिए और देखिए उन्हें कब पता चलता है।',
     alerts: 'अलर्ट',
@@ -165,6 +167,9 @@ export const hi: OperateMessages = {
     loss: 'पैकेट खोने लगे',
     extra: 'देरी बढ़ी',
     disk: 'डिस्क धीमी हुई',
+    rate: 'वेटिंग रूम की रफ़्तार बदली',
+    transfer: 'Leader का पद सौंपा गया',
+    takeover: 'Takeover',
     normal: 'फिर से सामान्य',
     move: 'क्लाइंट की जगह बदली',
     members: 'सदस्य बदले',

@@ -141,6 +141,11 @@ export const PANEL_LABELS = {
     },
     hi: { title: 'इसके साथ सवाल पूछिए', means: 'इस रन पर सवाल या काम, लिंक के रूप में' },
   },
+  operate: {
+    en: { title: 'Operate', means: 'Alerts, an incident report, a test battery, Break my system' },
+    'hi-Latn': { title: 'Operate', means: 'Alerts, incident report, tests, aur apna system todna' },
+    hi: { title: 'संचालन', means: 'अलर्ट, घटना की रिपोर्ट, टेस्ट, और अपना सिस्टम तोड़ना' },
+  },
   crowd: {
     en: {
       title: 'Service time and overload',

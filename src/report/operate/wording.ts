@@ -40,7 +40,7 @@ export function eventOf({ says, name }: Wording, one: Intervention): [string, st
   const set = one.kind === 'set' ? parseSetPath(one.path) : null;
   if (set) {
     const label = says.events[repairsFault(one) ? 'normal' : set.what];
-    return [label, [name(set.what === 'disk' ? 'place' : 'link', set.id)]];
+    return [label, set.id ? [name(set.what === 'disk' ? 'place' : 'link', set.id)] : []];
   }
   const label = nameOrId(says.events, one.kind);
   if ('fibres' in one) return [label, one.fibres.map((id) => name('link', id))];

@@ -4,6 +4,7 @@ import type { PanelId, State } from './state.ts';
 export const PAGES = {
   systems: 'systems',
   learn: 'learn',
+  operate: 'operate',
   laboratory: 'lab',
   glossary: 'glossary',
 } as const;

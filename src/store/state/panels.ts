@@ -33,6 +33,7 @@ export const PANELS = {
   mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
   editor: { place: 'change', key: 'o' },
   open: { place: 'change' },
+  operate: { place: 'test', ofOneRun: true, modeless: true },
   laboratory: { place: 'test' },
   histories: { place: 'test' },
   model: { place: 'test', ofOneRun: true },

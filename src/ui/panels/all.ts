@@ -61,6 +61,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   model: internalsPanel(async () => (await import('./model/model-card-panel.tsx')).ModelCardPanel),
   more: withPanelWords(MorePanel),
   open: withPanelWords(OpenPanel),
+  operate: { fetch: async () => (await import('./operate/operate-panel.tsx')).OperatePanel },
   operations: OperationsPanel,
   payments: { fetch: async () => (await import('./payments/payments-panel.tsx')).PaymentsPanel },
   series: { fetch: async () => (await import('./series/series-panel.tsx')).SeriesPanel },

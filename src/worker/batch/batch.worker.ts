@@ -6,6 +6,8 @@ import type { ToExaminer } from './examine.ts';
 import { searchForBug } from './bug-search.ts';
 import { measureExperiment } from './measure.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
+import { watcher } from './watch.ts';
+import type { WatchQuestion } from './watch.ts';
 import { runSamples } from './sample.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
@@ -15,13 +17,15 @@ holdLifeline(self);
 const post = (message: FromTrial): void => self.postMessage(message, []);
 
 const examine = examiner();
+const watch = watcher();
 
-type Question = ToTrial | ToExaminer | TaskQuestion;
+type Question = ToTrial | ToExaminer | TaskQuestion | WatchQuestion;
 
 function begin(question: Question): void {
   if (question.kind === 'hunt') searchForBug(question, post);
   else if (question.kind === 'measure') measureExperiment(question, post, () => performance.now());
   else if (question.kind === 'sample') runSamples(question, post);
+  else if (question.kind === 'watch') self.postMessage(watch(question), []);
   else if (question.kind === 'task') answerTask(question, (answer) => self.postMessage(answer, []));
   else examine(question, (answer) => self.postMessage(answer, []));
 }

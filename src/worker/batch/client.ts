@@ -1,5 +1,6 @@
 import { startPool } from '../../engine/internal.ts';
 import type {
+  Incident,
   TaskInput,
   TaskListener,
   TaskName,
@@ -9,6 +10,7 @@ import type {
 import { closeWorker } from '../base/lifeline.ts';
 import type { FromExaminer, ToExaminer } from './examine.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
+import type { WatchQuestion } from './watch.ts';
 import { Worker } from '../base/trusted.ts';
 
 /**
@@ -33,12 +35,18 @@ function open(hear: (message: never) => void, died: () => void) {
   worker.addEventListener('message', (event) => hear(event.data as never));
   worker.addEventListener('error', died);
   return {
-    ask: (question: ToTrial | ToExaminer | TaskQuestion) => worker.postMessage(question, []),
+    ask: (question: ToTrial | ToExaminer | TaskQuestion | WatchQuestion) => worker.postMessage(question, []),
     close: () => closeWorker(worker),
   };
 }
 
 export const openExaminer: OpenExaminer = open;
+
+/** Starts a batch worker that follows a run, and answers each question with its incident report. */
+export const openWatcher: (
+  hear: (incident: Incident) => void,
+  died: () => void,
+) => { readonly ask: (question: WatchQuestion) => void; readonly close: () => void } = open;
 
 export const openTrial: OpenTrial = (question, hear, died) => {
   const { ask, close } = open(hear, died);

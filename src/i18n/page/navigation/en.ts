@@ -7,6 +7,7 @@ export const en = {
     systems: 'Systems',
     learn: 'Learn',
     laboratory: 'Laboratory',
+    operate: 'Operate',
     glossary: 'Glossary',
     map: 'Map',
     mumbai: 'Mumbai',

@@ -8,6 +8,7 @@ export const hiLatn: NavigationMessages = {
     systems: 'Systems',
     learn: 'Seekhiye',
     laboratory: 'Laboratory',
+    operate: 'Operate',
     glossary: 'Glossary',
     map: 'Map',
     mumbai: 'Mumbai',

@@ -8,6 +8,7 @@ export const hi: NavigationMessages = {
     systems: 'सिस्टम',
     learn: 'सीखिए',
     laboratory: 'लैब',
+    operate: 'संचालन',
     glossary: 'शब्दावली',
     map: 'मैप',
     mumbai: 'मुंबई',

@@ -1,0 +1,172 @@
+/** The state of the Operate panel and its work in batch workers. Results outlast the panel; work stops with it. */
+import { createStore } from 'zustand/vanilla';
+import type { Run } from '../../engine/index.ts';
+import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
+import type { Alternative, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
+import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
+import { openWatcher, startTasks } from '../../worker/batch/client.ts';
+import type { App } from '../state/app.ts';
+
+export { linkTo } from '../../share/link-to.ts';
+
+export const OPERATE_VIEWS = ['monitor', 'incident', 'battery', 'break'] as const;
+
+/** Undefined while a run is not measured yet; null if it is invalid. */
+type Incidents = readonly (Incident | null | undefined)[];
+
+export interface OperateState {
+  readonly view: (typeof OPERATE_VIEWS)[number];
+  readonly thresholds: Thresholds;
+  readonly targets: Targets;
+  readonly showsTruth: boolean;
+  /** The report of the run on screen, and the run that it was measured in. */
+  readonly live: { readonly run: Run; readonly incident: Incident } | null;
+  readonly running: 'advice' | 'battery' | 'break' | null;
+  readonly failed: boolean;
+  readonly advice: {
+    readonly run: Run;
+    readonly before: Incident;
+    readonly others: readonly Alternative[];
+    readonly incidents: Incidents;
+  } | null;
+  readonly battery: { readonly run: Run; readonly plan: BatteryPlan | null; readonly incidents: Incidents } | null;
+  /** `goals` is in the order of `GOALS`. */
+  readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
+}
+
+/** The pause between two reports is at least `REST_MS`, and `REST_TIMES` as long as the last took, up to `REST_MAX_MS`. */
+const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
+
+const WORKERS = { openWatcher, startTasks };
+
+export function createOperate(app: App, workers = WORKERS) {
+  const store = createStore<OperateState>(() => ({
+    view: 'monitor',
+    thresholds: THRESHOLDS,
+    targets: TARGETS.fintech,
+    showsTruth: false,
+    live: null,
+    running: null,
+    failed: false,
+    advice: null,
+    battery: null,
+    search: null,
+  }));
+  let pool: TaskPool | null = null;
+
+  const stop = (): void => {
+    pool?.stop();
+    pool = null;
+    store.setState({ running: null });
+  };
+  /** Replaces the work in progress. `then` may begin the next stage. */
+  const work = (running: OperateState['running'], start: () => TaskPool, then = stop): void => {
+    stop();
+    store.setState({ running, failed: false });
+    const own = (pool = start());
+    own.finished.then(
+      (isDone) => isDone && pool === own && then(),
+      () => store.setState({ running: null, failed: true }),
+    );
+  };
+
+  function advise(): void {
+    const { live } = store.getState();
+    if (!live) return;
+    const { run, incident: before } = live;
+    const others = alternativesTo(run, app.store.getState().scenario);
+    const reruns = others.map((other) => ({ run: other.run, until: before.at }));
+    const incidents: Incidents[number][] = others.map(() => undefined);
+    const show = () => store.setState({ advice: { run, before, others, incidents: [...incidents] } });
+    show();
+    work('advice', () =>
+      workers.startTasks('incident', reruns, (incident, at) => {
+        incidents[at] = incident;
+        show();
+      }),
+    );
+  }
+
+  function runBattery(): void {
+    const { run } = app.store.getState();
+    let plan: BatteryPlan | null = null;
+    const incidents: Incidents[number][] = [];
+    const show = () => store.setState({ battery: { run, plan, incidents: [...incidents] } });
+    const measure = () =>
+      workers.startTasks('incident', plan!.cases, (incident, at) => {
+        incidents[at] = incident;
+        show();
+      });
+    show();
+    work(
+      'battery',
+      () => workers.startTasks('planBattery', [run], (planned) => void (plan = planned)),
+      () => work('battery', measure),
+    );
+  }
+
+  function searchForBreaks(): void {
+    const { run } = app.store.getState();
+    const goals = GOALS.map((): BreakProgress => ({ tried: 0, found: null, isOver: false }));
+    const show = () => store.setState({ search: { run, goals: [...goals] } });
+    const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
+    show();
+    work('break', () =>
+      workers.startTasks('break', questions, (progress, at) => {
+        goals[at] = progress;
+        show();
+      }),
+    );
+  }
+
+  /** Keeps `live` up to date with the run on screen. Returns a function that ends this, and all other work. */
+  function follow(): () => void {
+    let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
+    let isBusy = false;
+    let isOpen = true;
+    let rest: ReturnType<typeof setTimeout> | undefined;
+    const askIfChanged = (): void => {
+      const { run, slice, replaying } = app.store.getState();
+      const { thresholds } = store.getState();
+      const isSame = asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
+      if (isBusy || isSame || replaying !== null) return;
+      isBusy = true;
+      asked = { run, until: slice.time, thresholds, ms: performance.now() };
+      worker.ask({ kind: 'watch', run, until: slice.time, thresholds });
+    };
+    const hear = (incident: Incident): void => {
+      if (!isOpen) return;
+      store.setState({ live: { run: asked!.run, incident } });
+      const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
+      rest = setTimeout(
+        () => {
+          isBusy = false;
+          askIfChanged();
+        },
+        Math.max(REST_MS, pause),
+      );
+    };
+    store.setState({ live: null, failed: false });
+    const worker = workers.openWatcher(hear, () => isOpen && store.setState({ failed: true }));
+    const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
+    askIfChanged();
+    return () => {
+      isOpen = false;
+      for (const unsubscribe of subscriptions) unsubscribe();
+      clearTimeout(rest);
+      worker.close();
+      stop();
+    };
+  }
+
+  return { store, follow, advise, runBattery, searchForBreaks, stop };
+}
+
+export type Operate = ReturnType<typeof createOperate>;
+
+const all = new WeakMap<App, Operate>();
+
+export function operateOf(app: App, workers = WORKERS): Operate {
+  if (!all.has(app)) all.set(app, createOperate(app, workers));
+  return all.get(app)!;
+}

@@ -1,0 +1,47 @@
+import { BREAK_RUNS, GOALS, OUTAGE } from '../../../engine/internal.ts';
+import { duration } from '../../../i18n/format.ts';
+import { findingLines } from '../../../report/operate/wording.ts';
+import { useActions } from '../../base/context.ts';
+import { JobButton, OpenButton, useIsOnScreen } from './parts.tsx';
+import type { ViewProps } from './parts.tsx';
+
+export function BreakView(props: ViewProps) {
+  const { w, operate, state } = props;
+  const { break: says } = w.says;
+  const { openPanel } = useActions();
+  const { search } = state;
+  const made = search?.goals.flatMap(({ found }) => found?.run ?? []) ?? [];
+  const goals = useIsOnScreen(search ? [search.run, ...made] : []) ? search!.goals : [];
+  const done = goals.reduce((sum, { tried, isOver }) => sum + (isOver ? BREAK_RUNS : tried), 0);
+  return (
+    <>
+      <p className="second">{says.lead}</p>
+      <JobButton {...props} job="break" label={says.start} start={operate.searchForBreaks} done={done} of={goals.length * BREAK_RUNS} />
+      {goals.map((progress, at) => {
+        const goal = GOALS[at]!;
+        const { found, isOver } = progress;
+        const [headline, ...details] = findingLines(w, goal, progress);
+        return (
+          <section key={goal}>
+            <h3>
+              {says.goals[goal]} {goal === 'outage' && <small>({says.outageMeans({ time: duration(OUTAGE) })})</small>}
+            </h3>
+            {/* Only the result is announced, not every run. */}
+            {!isOver && <p>{headline}</p>}
+            <output>{isOver && headline}</output>
+            {found && (
+              <>
+                <ul>
+                  {details.map((line) => (
+                    <li key={line}>{line}</li>
+                  ))}
+                </ul>
+                <OpenButton w={w} what={says.goals[goal]} run={found.run} at={found.moment} onOpen={() => openPanel(null)} />
+              </>
+            )}
+          </section>
+        );
+      })}
+    </>
+  );
+}

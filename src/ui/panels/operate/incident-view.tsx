@@ -1,0 +1,89 @@
+import { useMemo } from 'react';
+import { adviceOf } from '../../../engine/internal.ts';
+import { moment } from '../../../i18n/format.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { causesOf, impactOf, incidentReport, summaryOf, timelineOf } from '../../../report/operate/incident-report.ts';
+import { adviceText } from '../../../report/operate/wording.ts';
+import { linkTo } from '../../../store/jobs/operate.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { systemMessage, useRunName } from '../../base/controls.ts';
+import { PrintedReport, rendered } from '../../base/report.tsx';
+import { usePageAddress } from '../share/page-address.ts';
+import { JobButton, OpenButton } from './parts.tsx';
+import type { ViewProps } from './parts.tsx';
+
+export function IncidentView(props: ViewProps) {
+  const { w, operate, state } = props;
+  const { live, targets } = state;
+  const shell = useShell();
+  const scenario = useApp((now) => now.scenario.name);
+  const { name: setup } = useRunName();
+  const { url } = usePageAddress();
+  const fragment = useMemo(() => live && linkTo({ run: live.run, until: live.incident.at }), [live]);
+  if (!live) return <p>{w.says.measuring}</p>;
+  const { run, incident } = live;
+  const { advice: says } = w.says;
+  // Advice is about one run, and about no later moment than the one on screen.
+  const reruns = state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
+  const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;
+  const advice =
+    reruns && done === reruns.others.length
+      ? {
+          list: adviceOf(reruns.before, reruns.others, reruns.incidents),
+          reruns: reruns.incidents.filter(Boolean).length,
+          before: reruns.before,
+        }
+      : null;
+  const report = incidentReport(w, {
+    language: shell.language,
+    system: systemMessage(shell, 'title') ?? placeName(shell.words, scenario),
+    setup,
+    seed: run.seed,
+    incident,
+    targets,
+    advice,
+    link: fragment && `${url}#${fragment}`,
+  });
+  const print = (): void => {
+    shell.app.actions.play(false);
+    window.print();
+  };
+  return (
+    <>
+      {rendered(summaryOf(w, incident))}
+      <button type="button" className="button quiet" onClick={print}>
+        {w.says.report.print}
+      </button>
+      {incident.wrong > 0 && (
+        <>
+          {rendered(causesOf(w, incident), 'h3')}
+          {rendered(impactOf(w, incident), 'h3')}
+          <h3>{says.title}</h3>
+          <p className="second">{says.lead}</p>
+          <JobButton {...props} job="advice" label={says.find} start={operate.advise} done={done} of={reruns?.others.length ?? 0} />
+          {advice && (
+            <ul className="plain-list operate-results">
+              {advice.list.map((one) => {
+                const { title, text } = adviceText(w, advice.before, one);
+                return (
+                  <li key={`${one.kind} ${one.id}`}>
+                    <span>
+                      <b>{title}</b>: {text}
+                    </span>
+                    <OpenButton w={w} what={title} run={one.run} at={advice.before.at} />
+                  </li>
+                );
+              })}
+            </ul>
+          )}
+          <output className="second">
+            {advice &&
+              (advice.list.length > 0 ? says.asOf({ at: moment(advice.before.at) }) : says.none({ n: advice.reruns }))}
+          </output>
+        </>
+      )}
+      {rendered(timelineOf(w, incident), 'h3')}
+      <PrintedReport report={report} />
+    </>
+  );
+}

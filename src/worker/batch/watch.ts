@@ -1,0 +1,28 @@
+/** Follows the run on screen for its incident report. It simulates on where it can, and otherwise starts again. */
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Run } from '../../engine/index.ts';
+import { Watch, incidentOf } from '../../engine/internal.ts';
+import type { Incident, Thresholds, TimedRun } from '../../engine/internal.ts';
+
+export interface WatchQuestion extends TimedRun {
+  readonly kind: 'watch';
+  readonly thresholds: Thresholds;
+}
+
+/** The interventions that `run` adds to the watched run, if they all lie ahead of it; otherwise null. */
+function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
+  const { length } = simulation.run.interventions;
+  const added = run.interventions.slice(length);
+  const isSame = isSameRunPart(simulation.run, { ...run, interventions: run.interventions.slice(0, length) });
+  return isSame && added.every(({ at }) => at > simulation.now) ? added : null;
+}
+
+export function watcher(): (question: WatchQuestion) => Incident {
+  let watch: Watch | null = null;
+  return ({ run, until, thresholds }) => {
+    const added = watch && watch.simulation.now <= until && addedTo(watch, run);
+    if (!watch || !added) watch = new Watch(run);
+    else for (const one of added) watch.simulation.replay(one);
+    return incidentOf(watch.runUntil(until), thresholds);
+  };
+}
