@@ -23,7 +23,7 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
   const { protocol, given } = SWARM_PROPERTIES.find(({ name }) => name === property)!;
   const service = resolveService(id, scenario.services[id]!);
   const faults = new Set([...scenario.timeline, ...run.interventions].map(({ kind }) => kind));
-  const isUnchanged = !faults.has('switch') && !faults.has('answer');
+  const isUnchanged = !faults.has('switch') && !faults.has('answer') && !service.settings.policy;
   return protocol === service.protocol && isUnchanged && given({ scenario, service, faults });
 }
 

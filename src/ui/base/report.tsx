@@ -6,10 +6,12 @@ import type { Report, ReportNode } from '../../report/report.ts';
 import '../../report/report.css';
 import './report-print.css';
 
-export function rendered(node: ReportNode): ReactNode {
+/** Inside a panel, whose title is the `h2`, pass `h3` as the tag of the sections' headings. */
+export function rendered(node: ReportNode, heading = 'h2'): ReactNode {
   if (typeof node === 'string') return node;
   const { class: className, ...others } = node.attributes;
-  return createElement(node.tag, { className, ...others }, ...node.children.map(rendered));
+  const children = node.children.map((child) => rendered(child, heading));
+  return createElement(node.tag === 'h2' ? heading : node.tag, { className, ...others }, ...children);
 }
 
 /** While this is mounted, printing the page prints the report and nothing else. It does not show on screen. */

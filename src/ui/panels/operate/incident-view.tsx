@@ -36,7 +36,7 @@ export function IncidentView(props: ViewProps) {
       : null;
   const report = incidentReport(w, {
     language: shell.language,
-    system: systemMessage(shell, 'title') ?? placeName(shell.words, scenario),
+    system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),
     setup,
     seed: run.seed,
     incident,
