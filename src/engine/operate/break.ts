@@ -64,10 +64,12 @@ function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start:
   const { service, key } = all.length > 0 ? dice.oneOf(all) : { service: '', key: '' };
   const sharing = all.filter((one) => goal === 'outage' || (one.service === service && one.key === key));
   const phones = sharing.length > PHONES_MAX ? dice.some(sharing).slice(0, PHONES_MAX) : sharing;
+  const soon = (most: number): Micros => (GRAIN / 10) * dice.between(1, most);
+  // Protocols are most delicate just after a fault has begun, and around its repair.
   const times =
     goal === 'outage'
       ? [from + 5 * GRAIN, from + 5 * GRAIN + OUTAGE]
-      : [0, 1, 2, 3].map((nth) => from + nth * 2 * SECOND + between(0, 9 * GRAIN));
+      : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
   const requests = times.flatMap((at) =>
     phones.map((phone) => requestOf(scenario, phone, at, goal === 'outage' || dice.chance(75))),
   );

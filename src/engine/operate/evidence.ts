@@ -6,10 +6,10 @@ import { lastAtOrBefore } from './connectivity.ts';
 import type { Connectivity } from './connectivity.ts';
 
 /**
- * `lost`: dropped between two ends that were connected. `misdirected`: sent to a replica that was down or cut off.
- * `full`: refused by a full queue. `contended`: another proposer came first.
+ * `lost`: dropped by a lossy link or by the user. `rerouted`: sent into a cut that routing had not yet learned to
+ * avoid. `misdirected`: sent to a replica that was down or cut off. `full`: refused by a full queue. `contended`: another proposer came first.
  */
-export type Mishap = 'lost' | 'misdirected' | 'full' | 'contended';
+export type Mishap = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 
 export interface RequestEvidence {
   /** The last moment at which a message for it was under way, or a replica answered it. */
@@ -64,8 +64,9 @@ export class Evidence implements Observer {
     const { from, to, death } = flight;
     const { why, at } = death!;
     const isConnected = from < 0 || to < 0 || this.truth.reaches(this.truth.current, from, to);
-    const isLost = why === 'loss' || why === 'resent' || (why === 'cut' && isConnected);
-    this.record(at, flight, why === 'overload' ? 'full' : isLost ? 'lost' : 'misdirected');
+    if (why === 'loss' || why === 'resent') this.record(at, flight, 'lost');
+    else if (why === 'overload') this.record(at, flight, 'full');
+    else this.record(at, flight, why === 'cut' && isConnected ? 'rerouted' : 'misdirected');
   }
 
   resent(packet: Flight): void {

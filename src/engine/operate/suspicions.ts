@@ -27,8 +27,9 @@ export class Suspicions implements Observer {
   private readonly open: Suspicion[][];
   private readonly truth: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
-  /** A replica also drops its leader on seeing a higher term, so only a campaign shows that it has timed out. */
-  private dropped: { readonly at: Micros; readonly by: Slot; readonly of: Slot } | null = null;
+  /** By replica: the leader that it has dropped because of a message, until it hears a leader again. */
+  private readonly dropped = new Map<Slot, Slot>();
+  private latest: Flight | null = null;
 
   constructor(truth: Connectivity, replicas: () => readonly ReplicaView[]) {
     this.truth = truth;
@@ -41,20 +42,21 @@ export class Suspicions implements Observer {
   }
 
   noted(now: Micros, by: Slot, { kind, replica, leader, why }: Note): void {
-    const { dropped } = this;
     if (kind === 'suspected') this.begin(now, by, this.peer(by, replica!), false);
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
-    else if (kind === 'lost-leader') this.dropped = { at: now, by, of: this.peer(by, leader!) };
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null, true);
-    else if (kind === 'became-leader') this.end(now, by, ({ ofLeadership }) => ofLeadership);
-    else if (kind.endsWith('-candidate') && dropped?.at === now && dropped.by === by) {
-      this.begin(now, by, dropped.of, true);
-      this.dropped = null;
+    else if (kind === 'became-leader') this.end(now, by);
+    else if (kind === 'lost-leader' || kind.endsWith('-candidate')) {
+      if (leader !== undefined) this.dropped.set(by, this.peer(by, leader));
+      // A higher term or a handover also ends a leadership. Only a timeout is a suspicion.
+      const isTimeout = this.latest?.to !== by || this.latest.dueAt !== now;
+      if (isTimeout && this.dropped.has(by)) this.begin(now, by, this.dropped.get(by)!, true);
     }
   }
 
-  delivered({ from, to, dueAt }: Flight): void {
-    if (to < 0 || from < 0 || !this.open[to]![0]?.ofLeadership) return;
+  delivered(flight: Flight): void {
+    const { from, to, dueAt } = (this.latest = flight);
+    if (to < 0 || from < 0 || !(this.open[to]![0]?.ofLeadership || this.dropped.has(to))) return;
     const { state, protocol, service } = this.replicas()[from]!;
     const isOfLeader = state && protocol.facts(state).role === 'leader';
     if (isOfLeader && service === this.replicas()[to]!.service) this.end(dueAt, to);
@@ -85,11 +87,13 @@ export class Suspicions implements Observer {
         (ofLeadership && isDeposed(epoch, of ?? by)),
     );
     const suspicion = { by, of, since, until: null, faultSince, ofLeadership };
+    this.dropped.delete(by);
     this.all.push(suspicion);
     this.open[by]!.push(suspicion);
   }
 
   private end(now: Micros, by: Slot, ends: (one: Suspicion) => boolean = () => true): void {
+    this.dropped.delete(by);
     for (const one of this.open[by]!) if (ends(one)) one.until = Math.max(now, one.since);
     this.open[by] = this.open[by]!.filter(({ until }) => until === null);
   }

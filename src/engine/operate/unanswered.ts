@@ -78,7 +78,9 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Reason
 }
 
 /** Waiting in a queue is to blame if it takes this share of the time that the client waited. */
-const QUEUE_SHARE = 0.25;
+const QUEUE_SHARE = 0.1;
+/** A lost message holds up its connection, and may cause a suspicion or an election, for about this long. */
+const AFTER_LOSS = 2_000_000;
 
 /** The reason for a request whose replica could reach all that it needed. Later events may supply the evidence. */
 export function whyWithinReach(watched: Watched, record: OperationRecord): Reason {
@@ -91,8 +93,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
   const services = [...new Set(involved.map((one) => truth.world.slots[one]!.service))];
-  const befell = (mishap: Mishap): boolean =>
-    services.some((service) => evidence.befell(service, mishap, from, to));
+  const befell = (mishap: Mishap, since = from): boolean =>
+    services.some((service) => evidence.befell(service, mishap, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
   const epochs = truth.during(from, to);
   const isLeaderless = (service: number): boolean => {
@@ -102,12 +104,15 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
   };
   const isQueued = ({ backlog }: Watched['ticks'][number]): boolean =>
     services.some((service) => backlog[service]! > QUEUE_SHARE * (to - from));
-  if (why === 'timed-out') {
-    if (befell('full')) return 'queue-full';
-    if (ticks.some(isQueued)) return 'queue-long';
-  }
-  if (services.some(isLeaderless)) return 'election';
-  if (why === 'timed-out' && befell('lost')) return 'messages-lost';
+  const isElecting = services.some(isLeaderless);
+  const isWhole = epochs.every((epoch) => epoch.live.every((_, peer) => truth.reaches(epoch, slot, peer)));
+  // Dropped heartbeats cause suspicions and elections too, unless a crash or a partition explains those.
+  const dropped = (mishap: Mishap): boolean => befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
+  if (dropped('full')) return 'queue-full';
+  if (why === 'timed-out' && ticks.some(isQueued)) return 'queue-long';
+  if (dropped('lost')) return 'messages-lost';
+  if (isElecting) return 'election';
+  if (why === 'timed-out' && befell('rerouted')) return 'messages-lost';
   const suspectsWrongly = suspicions.all.some(
     ({ by, of, since, until }) =>
       by === slot &&

@@ -88,7 +88,7 @@ export class Watch {
     const backlog = Object.values(scenario.services).map(({ serviceMicros = 0 }, service) =>
       Math.max(
         ...services[service]!.map(
-          ({ host }) => (queues[host] ?? 0) * (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
+          ({ host }) => Math.max(0, (queues[host] ?? 0) - 1) * (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
         ),
       ),
     );

@@ -45,8 +45,7 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
 
 export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   const rows = sites.map(({ site, requests, unanswered, inconsistent, longestOutage }) => [
-    w.name('place', site),
-    count(requests),
+    [w.name('place', site), el('small', ` ${w.says.report.requests({ n: requests })}`)],
     ...[unanswered, inconsistent].map((n) => el(n > 0 ? 'td.bad' : 'td', count(n))),
     longestOutage > 0 ? duration(longestOutage) : '—',
   ]);

@@ -94,10 +94,12 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
   const cost =
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
-      : `${report.wrong({ n: incident.wrong, of: incident.requests })} (${report.harm(incident)})`;
+      : battery.cost({ n: incident.requests, harm: report.harm(incident) });
+  // Inconsistent answers already say what an invariant that was never guaranteed would.
+  const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
-    text: [...guaranteeLines(w, incident).slice(0, incident.broken.length > 0 || incident.inconsistent === 0 ? 1 : 0), cost].join(' '),
+    text: [...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0), cost].join(' '),
   };
 }
 

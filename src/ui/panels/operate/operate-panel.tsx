@@ -58,7 +58,7 @@ function Views({ says }: { readonly says: OperateMessages }) {
   useEffect(() => operate.follow(), [operate]);
   const View = VIEWS[state.view];
   return (
-    <div className="operate">
+    <div className="operate" data-view={state.view}>
       <fieldset className="panel-views">
         <legend className="sr-only">{says.title}</legend>
         {OPERATE_VIEWS.map((view) => (

@@ -1,0 +1,90 @@
+/** Runs the operating commands in a child process, because their worker threads need the built bundle. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { battery } from '../../src/cli/battery.ts';
+import { simulate } from '../../src/cli/simulate.ts';
+import { swarm } from '../../src/cli/swarm.ts';
+import { command, commandJson } from './command.ts';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+const CITIES = ['pune', 'nagpur', 'nashik'];
+
+function ownFile(raft: object = {}): string {
+  const folder = mkdtempSync(join(tmpdir(), 'cap-local-operate-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const latency = { kind: 'constant', micros: '8 ms' };
+  const scenario = {
+    version: 1,
+    name: 'shop',
+    duration: '10 s',
+    detectionDelay: '200 ms',
+    sites: CITIES.map((id, at) => ({ id, lon: 74 + at, lat: 19 + (at % 2) })),
+    fibres: CITIES.map((a, at) => ({ id: `from-${a}`, a, b: CITIES[(at + 1) % 3], latency })),
+    hosts: CITIES.map((id) => ({ id, site: id })),
+    services: { till: { mode: 'cp', switchable: true, hosts: CITIES, initial: { cash: 500 }, raft } },
+    clients: CITIES.map((site) => ({ id: site, site, service: 'till', host: site, access: latency, deadline: '800 ms', key: 'cash' })),
+    cuts: [],
+    timeline: [
+      { kind: 'cut', at: '2 s', fibres: ['from-pune', 'from-nashik'] },
+      { kind: 'invoke', at: '4 s', client: 'pune', act: { kind: 'check', key: 'cash' } },
+    ],
+  };
+  writeFileSync(join(folder, 'shop.json'), JSON.stringify(scenario));
+  return join(folder, 'shop.json');
+}
+
+test('simulate --incident adds the classes, alerts and measured advice to the report', async () => {
+  expect(await commandJson('simulate', ownFile(), '--incident')).toMatchObject({
+    operations: { invoked: 1, ok: 0 },
+    incident: {
+      wrong: 1,
+      classes: { bug: 0, outage: 0, 'chosen-consistency': 1, 'chosen-availability': 0, overload: 0, settings: 0, unexplained: 0 },
+      missed: ['availability'],
+      alerts: [{ name: 'suspicion', clearedMs: null, isTrue: true }, { name: 'errors' }],
+      advice: [{ kind: 'mode', id: 'ap', unanswered: 0, inconsistent: 0 }],
+    },
+  });
+});
+
+test('simulate --incident --html prints a page in the chosen language', async () => {
+  const { stdout } = await command(['simulate', ownFile(), '--incident', '--html', '--lang', 'hi']);
+  expect(stdout).toMatch(/^<!doctype html>\n<html lang="hi">/);
+  expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
+});
+
+test('battery keeps six verdicts for a sound file, and exits with 1 and a link for a broken one', async () => {
+  const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
+  expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
+  expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
+  const { code, stdout } = await command(['battery', ownFile({ bug: 'majority-of-reachable', checkQuorum: false })]);
+  expect(code).toBe(1);
+  const [, link] = /Split brain: Broken\n.*Guarantee broken: linearizability.*\n +(\S+)/.exec(stdout)!;
+  expect(await commandJson('simulate', link!)).toMatchObject({ consistency: { linearizable: 'violated' } });
+});
+
+test('swarm --scenario says in how many runs it found nothing, and exits with 1 for a violation', async () => {
+  const options = ['swarm', '--scenario', ownFile(), '--runs', '10'];
+  const safe = await command(options);
+  expect(safe.stdout).toContain('A violation\n  None in 10 runs.');
+  expect(safe.stdout).toContain('An outage\n  2 faults are enough');
+  expect(safe.code).toBe(0);
+  const racing = await command([...options, '--mode', 'tunable', '--goal', 'violation', '--json']);
+  expect(JSON.parse(racing.stdout)).toMatchObject({ findings: [{ goal: 'violation', found: { faults: [], requests: 2 } }] });
+  expect(racing.code).toBe(1);
+});
+
+test.each([
+  [simulate, 'mumbai --incident --runs 3', 'leave out --runs'],
+  [simulate, 'mumbai --html', '--html needs --incident.'],
+  [simulate, 'mumbai --incident --targets bank', '--targets is one of fintech, e-commerce, social'],
+  [battery, '--json', 'What to test?'],
+  [battery, 'mumbay', 'No scenario, file or link "mumbay"'],
+  [swarm, '--scenario mumbai --serial', '--scenario does not go with --serial'],
+  [swarm, '--mode ap', '--mode needs --scenario.'],
+  [swarm, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],
+])('refuses bad input with its cause: %#', async (run, line, message) => {
+  await expect(run(line.split(' '))).rejects.toThrow(message);
+});
