@@ -25,19 +25,26 @@ const runJson = (one: BatteryRun) => ({
   link: linkTo(one),
 });
 
-export async function battery(argv: readonly string[], invocation = NPM_RUN): Promise<string | CommandResult> {
+export async function battery(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | CommandResult> {
   const cli = CLI_WORDS[languageOf(argv)];
   const { values, positionals } = parsed(argv, cli, OPTIONS);
   const options = optionsFrom(values, cli);
   if (options.help) return `${batteryUsage(invocation)}\n`;
   const [what, second] = positionals;
-  if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usage: batteryUsage(invocation) }));
-  if (second !== undefined) throw new UsageError(cli.usage.oneScenario({ given: positionals.join(', ') }));
+  if (what === undefined)
+    throw new UsageError(cli.usage.whatToTest({ usage: batteryUsage(invocation) }));
+  if (second !== undefined)
+    throw new UsageError(cli.usage.oneScenario({ given: positionals.join(', ') }));
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const { battery: says, checklist } = w.says;
   const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
-  const incidents = await runTasks('incident', plan.cases, (n) => says.progress({ n, of: plan.cases.length }));
+  const incidents = await runTasks('incident', plan.cases, (n) =>
+    says.progress({ n, of: plan.cases.length }),
+  );
   const all = batteryRunsOf(plan, incidents.flat());
   const [tests, answers] = [testsOf(all), checklistOf(plan, all, TARGETS[options.targets])];
   const { name: scenario } = chosen.scenario;

@@ -32,7 +32,8 @@ export async function breakScenario(
   const options = optionsFrom(values, cli);
   const runs = integerOption(cli, '--runs', values.runs ?? String(BREAK_RUNS), 1, RUNS_MAX);
   const from = integerOption(cli, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as Goal];
+  const goals =
+    values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as Goal];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(
@@ -60,12 +61,19 @@ export async function breakScenario(
   const lines = results.flatMap((one) => [
     '',
     w.says.break.goals[one.goal],
-    ...[...findingLines(w, one.goal, one), ...(one.found ? [linkTo(one.found) ?? cli.swarm.noLink] : [])].map((line) => `  ${line}`),
+    ...[
+      ...findingLines(w, one.goal, one),
+      ...(one.found ? [linkTo(one.found) ?? cli.swarm.noLink] : []),
+    ].map((line) => `  ${line}`),
   ]);
   const { name: scenario } = chosen.scenario;
-  const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join('\n');
+  const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
+    '\n',
+  );
   // Enough cuts silence any consistent system, so an outage is a failure only if it was asked for.
-  const isFailure = results.some(({ goal, found }) => found && (goal !== 'outage' || goals.length === 1));
+  const isFailure = results.some(
+    ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
+  );
   const result = options.json ? { scenario, findings } : forTerminal(text);
   return { ...printed(result, chosen.warnings, [], cli), code: isFailure ? 1 : 0 };
 }

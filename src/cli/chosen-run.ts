@@ -1,5 +1,11 @@
 /** The run that a command's argument and options describe, and the printing of its warnings. */
-import { AS_SHIPPED, STRATEGY, resolveScenario, respelledRun, withPlainTimes } from '../engine/index.ts';
+import {
+  AS_SHIPPED,
+  STRATEGY,
+  resolveScenario,
+  respelledRun,
+  withPlainTimes,
+} from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { systemOf, COMMON_READINGS } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
@@ -74,4 +80,3 @@ export function printed(
 }
 
 export const json = (value: unknown): string => `${JSON.stringify(value)}\n`;
-

@@ -30,7 +30,8 @@ export const wordingIn = (language: Language): Wording => ({
 export const setupOf = ({ name }: Wording, { run, scenario }: Chosen): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
 
-export const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
+export const inMs = (micros: Micros | null): number | null =>
+  micros === null ? null : micros / 1000;
 
 export function incidentJson(incident: Incident) {
   const { requests, wrong, unanswered, inconsistent, classes, broken, kpis } = incident;
@@ -51,7 +52,7 @@ export function incidentJson(incident: Incident) {
 
 function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
   return {
-    causes: causes.map(({ first, last, why: _, ...rest }) => ({
+    causes: causes.map(({ first, last, ...rest }) => ({
       ...rest,
       firstMs: inMs(first),
       lastMs: inMs(last),
@@ -94,9 +95,17 @@ export async function incidentOutput(chosen: Chosen, options: SimulateOptions, r
   const list = adviceOf(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];
   if (options.json) {
-    const missed = KPI_NAMES.filter((name) => meetsTarget(name, incident.kpis[name], targets) === false);
-    const advice = list.map(({ run: other, ...rest }) => ({ ...rest, link: linkTo({ run: other, until }) }));
-    return { ...report, incident: { ...incidentJson(incident), missed, ...detailsJson(incident), advice } };
+    const missed = KPI_NAMES.filter(
+      (name) => meetsTarget(name, incident.kpis[name], targets) === false,
+    );
+    const advice = list.map(({ run: other, ...rest }) => ({
+      ...rest,
+      link: linkTo({ run: other, until }),
+    }));
+    return {
+      ...report,
+      incident: { ...incidentJson(incident), missed, ...detailsJson(incident), advice },
+    };
   }
   const printable = incidentReport(w, {
     language: options.language,
@@ -105,7 +114,10 @@ export async function incidentOutput(chosen: Chosen, options: SimulateOptions, r
     seed: run.seed,
     incident,
     targets,
-    advice: incident.wrong > 0 ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident } : null,
+    advice:
+      incident.wrong > 0
+        ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident }
+        : null,
     link: report.link,
   });
   return options.html ? htmlOf(printable) : forTerminal(plainTextOf(printable));

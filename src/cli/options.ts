@@ -77,7 +77,8 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   if (values.incident && runs !== null) throw new UsageError(usage.incidentOfOneRun);
   const lone = (['html', 'targets'] as const).find((name) => name in values && !values.incident);
   if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, other: '--incident' }));
-  if (values.html && values.json) throw new UsageError(usage.notBoth({ option: '--html', other: '--json' }));
+  if (values.html && values.json)
+    throw new UsageError(usage.notBoth({ option: '--html', other: '--json' }));
   return { ...optionsFrom(values, words), what, runs, readings };
 }
 
@@ -104,7 +105,12 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
     printScenario: values['print-scenario'] ?? false,
     incident: values.incident ?? false,
     html: values.html ?? false,
-    targets: choice(words, '--targets', values.targets ?? 'fintech', Object.keys(TARGETS)) as TargetPreset,
+    targets: choice(
+      words,
+      '--targets',
+      values.targets ?? 'fintech',
+      Object.keys(TARGETS),
+    ) as TargetPreset,
     list: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
@@ -122,7 +128,8 @@ export const RUN_OPTIONS = {
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
-export const RUN_USAGE = '[--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]...';
+export const RUN_USAGE =
+  '[--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]...';
 
 const OPTIONS = {
   ...RUN_OPTIONS,

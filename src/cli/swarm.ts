@@ -28,7 +28,16 @@ const RUNS = 1000;
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
 /** The options about drawn systems, which do not apply to a given one. */
-const DRAWING = ['protocol', 'serial', 'bug', 'sound', 'all', 'table', 'list-bugs', 'list-promises'];
+const DRAWING = [
+  'protocol',
+  'serial',
+  'bug',
+  'sound',
+  'all',
+  'table',
+  'list-bugs',
+  'list-promises',
+];
 const PROTOCOLS = [...new Set(MODES.map((mode) => modePreset(mode).protocol))];
 
 export async function swarm(
@@ -43,7 +52,8 @@ export async function swarm(
   const isGiven = (name: string): boolean => name in values;
   if (values.scenario !== undefined) {
     const other = DRAWING.find(isGiven);
-    if (other) throw new UsageError(words.usage.notBoth({ option: '--scenario', other: `--${other}` }));
+    if (other)
+      throw new UsageError(words.usage.notBoth({ option: '--scenario', other: `--${other}` }));
     return breakScenario(values.scenario, values, words);
   }
   const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);

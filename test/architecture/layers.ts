@@ -78,7 +78,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
 
-  'engine/operate/': engine(...RUNS, 'causality', 'kernel/*.ts', 'protocol/modes.ts', 'reading', 'swarm/*.ts'),
+  'engine/operate/': engine(
+    ...RUNS,
+    'causality',
+    'kernel/*.ts',
+    'protocol/modes.ts',
+    'reading',
+    'swarm/*.ts',
+  ),
   'engine/laboratory/': engine(...RUNS, 'protocol/*/types.ts', 'protocol/*/settings-schema.ts'),
   'engine/swarm/': [
     ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),

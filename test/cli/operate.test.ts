@@ -24,8 +24,18 @@ function ownFile(raft: object = {}): string {
     sites: CITIES.map((id, at) => ({ id, lon: 74 + at, lat: 19 + (at % 2) })),
     fibres: CITIES.map((a, at) => ({ id: `from-${a}`, a, b: CITIES[(at + 1) % 3], latency })),
     hosts: CITIES.map((id) => ({ id, site: id })),
-    services: { till: { mode: 'cp', switchable: true, hosts: CITIES, initial: { cash: 500 }, raft } },
-    clients: CITIES.map((site) => ({ id: site, site, service: 'till', host: site, access: latency, deadline: '800 ms', key: 'cash' })),
+    services: {
+      till: { mode: 'cp', switchable: true, hosts: CITIES, initial: { cash: 500 }, raft },
+    },
+    clients: CITIES.map((site) => ({
+      id: site,
+      site,
+      service: 'till',
+      host: site,
+      access: latency,
+      deadline: '800 ms',
+      key: 'cash',
+    })),
     cuts: [],
     timeline: [
       { kind: 'cut', at: '2 s', fibres: ['from-pune', 'from-nashik'] },
@@ -41,7 +51,15 @@ test('simulate --incident adds the classes, alerts and measured advice to the re
     operations: { invoked: 1, ok: 0 },
     incident: {
       wrong: 1,
-      classes: { bug: 0, outage: 0, 'chosen-consistency': 1, 'chosen-availability': 0, overload: 0, settings: 0, unexplained: 0 },
+      classes: {
+        bug: 0,
+        outage: 0,
+        'chosen-consistency': 1,
+        'chosen-availability': 0,
+        overload: 0,
+        settings: 0,
+        unexplained: 0,
+      },
       missed: ['availability'],
       alerts: [{ name: 'suspicion', clearedMs: null, isTrue: true }, { name: 'errors' }],
       advice: [{ kind: 'mode', id: 'ap', unanswered: 0, inconsistent: 0 }],
@@ -59,10 +77,17 @@ test('battery keeps six verdicts for a sound file, and exits with 1 and a link f
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
-  const { code, stdout } = await command(['battery', ownFile({ bug: 'majority-of-reachable', checkQuorum: false })]);
+  const { code, stdout } = await command([
+    'battery',
+    ownFile({ bug: 'majority-of-reachable', checkQuorum: false }),
+  ]);
   expect(code).toBe(1);
-  const [, link] = /Split brain: Broken\n.*Guarantee broken: linearizability.*\n +(\S+)/.exec(stdout)!;
-  expect(await commandJson('simulate', link!)).toMatchObject({ consistency: { linearizable: 'violated' } });
+  const [, link] = /Split brain: Broken\n.*Guarantee broken: linearizability.*\n +(\S+)/.exec(
+    stdout,
+  )!;
+  expect(await commandJson('simulate', link!)).toMatchObject({
+    consistency: { linearizable: 'violated' },
+  });
 });
 
 test('swarm --scenario says in how many runs it found nothing, and exits with 1 for a violation', async () => {
@@ -72,7 +97,9 @@ test('swarm --scenario says in how many runs it found nothing, and exits with 1 
   expect(safe.stdout).toContain('An outage\n  2 faults are enough');
   expect(safe.code).toBe(0);
   const racing = await command([...options, '--mode', 'tunable', '--goal', 'violation', '--json']);
-  expect(JSON.parse(racing.stdout)).toMatchObject({ findings: [{ goal: 'violation', found: { faults: [], requests: 2 } }] });
+  expect(JSON.parse(racing.stdout)).toMatchObject({
+    findings: [{ goal: 'violation', found: { faults: [], requests: 2 } }],
+  });
   expect(racing.code).toBe(1);
 });
 

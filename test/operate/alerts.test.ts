@@ -31,12 +31,20 @@ function recount({ history }: Simulation, violations: readonly number[], limits:
   const shareReaches = (all: readonly OperationRecord[], outcomes: string[], limit: number) =>
     spansWhere((time) => {
       const recent = all.filter((one) => one.outcome !== null && isRecent(one.finishedAt, time));
-      return recent.filter(({ outcome }) => outcomes.includes(outcome!)).length / recent.length >= limit;
+      return (
+        recent.filter(({ outcome }) => outcomes.includes(outcome!)).length / recent.length >= limit
+      );
     });
   return {
     errors: shareReaches(history, ['failed', 'unknown'], limits.errors),
-    refusedWrites: shareReaches(history.filter(({ op }) => op.f !== 'read'), ['failed'], limits.refusedWrites),
-    violation: spansWhere((time) => violations.filter((at) => isRecent(at, time)).length >= limits.violation),
+    refusedWrites: shareReaches(
+      history.filter(({ op }) => op.f !== 'read'),
+      ['failed'],
+      limits.refusedWrites,
+    ),
+    violation: spansWhere(
+      (time) => violations.filter((at) => isRecent(at, time)).length >= limits.violation,
+    ),
   };
 }
 
@@ -59,65 +67,96 @@ function dynamoSuspicions(run: Run, { notes, scenario }: Simulation) {
         [...blocked, ...held].some((pair) => pair.includes(by) && pair.includes(of)) ||
         !sidesOf(scenario, cut).some((side) => side.hosts.includes(by) && side.hosts.includes(of));
       const heard = notes.find(
-        (one) => one.time >= time && one.slot === slot && one.note.kind === 'alive-again' && one.note['replica'] === note['replica'],
+        (one) =>
+          one.time >= time &&
+          one.slot === slot &&
+          one.note.kind === 'alive-again' &&
+          one.note['replica'] === note['replica'],
       );
       const crash = crashes.find(({ at, host }) => at > time && host === by);
       return { time, until: Math.min(heard?.time ?? Infinity, crash?.at ?? Infinity), isTrue };
     });
 }
 
-test(`in ${RUNS} random runs, alerts are raised and cleared when a recount says so`, { timeout: 600_000 }, () => {
-  const seen = { alerts: 0, suspicions: 0, falseAlarms: 0 };
-  for (let seed = 1; seed <= RUNS; seed++) {
-    const run = drawRun(seed, DEFAULT_PROFILE);
-    const edited = { ...THRESHOLDS, errors: 0.2, refusedWrites: 0.3, violation: 2, window: 2 * SECOND };
-    const limits = seed % 2 === 0 ? edited : THRESHOLDS;
-    const incident = incidentOf(new Watch(run).runUntil(UNTIL), limits);
-    const simulation = createSimulation(run, { notes: true, chronicle: false });
-    simulation.runUntil(UNTIL);
-    const violations = simulation.measures().violations.map(({ time }) => time);
-    for (const [name, spans] of Object.entries(recount(simulation, violations, limits)))
-      expect(spansOf(incident, name as AlertName), `${name}, seed ${seed}`).toEqual(spans);
-    expect(incident.classes, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
-    seen.alerts += incident.alerts.length;
-    const { services, timeline } = run.scenario;
-    const isDynamo = services['main']!.mode !== 'cp' && timeline.every(({ kind }) => kind !== 'switch');
-    if (!isDynamo || Object.keys(services).length > 1) continue;
-    const suspicions = dynamoSuspicions(run, simulation);
-    const during = (time: number) =>
-      suspicions.filter((one) => one.time <= time && (one.until > time || one.time > time - TICK));
-    const spans = spansWhere((time) => during(time).length > 0);
-    expect(spansOf(incident, 'suspicion'), `seed ${seed}`).toEqual(spans);
-    const untrue = spans.filter(([raised, cleared]) =>
-      suspicions.every(({ time, isTrue }) => !isTrue || time <= raised - TICK || time > (cleared ?? UNTIL)),
-    );
-    expect(incident.kpis.falseAlarms, `seed ${seed}`).toBe(untrue.length);
-    seen.suspicions += spans.length;
-    seen.falseAlarms += untrue.length;
-  }
-  if (process.env['PROVE']) console.info(seen);
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
-});
+test(
+  `in ${RUNS} random runs, alerts are raised and cleared when a recount says so`,
+  { timeout: 600_000 },
+  () => {
+    const seen = { alerts: 0, suspicions: 0, falseAlarms: 0 };
+    for (let seed = 1; seed <= RUNS; seed++) {
+      const run = drawRun(seed, DEFAULT_PROFILE);
+      const edited = {
+        ...THRESHOLDS,
+        errors: 0.2,
+        refusedWrites: 0.3,
+        violation: 2,
+        window: 2 * SECOND,
+      };
+      const limits = seed % 2 === 0 ? edited : THRESHOLDS;
+      const incident = incidentOf(new Watch(run).runUntil(UNTIL), limits);
+      const simulation = createSimulation(run, { notes: true, chronicle: false });
+      simulation.runUntil(UNTIL);
+      const violations = simulation.measures().violations.map(({ time }) => time);
+      for (const [name, spans] of Object.entries(recount(simulation, violations, limits)))
+        expect(spansOf(incident, name as AlertName), `${name}, seed ${seed}`).toEqual(spans);
+      expect(incident.classes, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
+      seen.alerts += incident.alerts.length;
+      const { services, timeline } = run.scenario;
+      const isDynamo =
+        services['main']!.mode !== 'cp' && timeline.every(({ kind }) => kind !== 'switch');
+      if (!isDynamo || Object.keys(services).length > 1) continue;
+      const suspicions = dynamoSuspicions(run, simulation);
+      const during = (time: number) =>
+        suspicions.filter(
+          (one) => one.time <= time && (one.until > time || one.time > time - TICK),
+        );
+      const spans = spansWhere((time) => during(time).length > 0);
+      expect(spansOf(incident, 'suspicion'), `seed ${seed}`).toEqual(spans);
+      const untrue = spans.filter(([raised, cleared]) =>
+        suspicions.every(
+          ({ time, isTrue }) => !isTrue || time <= raised - TICK || time > (cleared ?? UNTIL),
+        ),
+      );
+      expect(incident.kpis.falseAlarms, `seed ${seed}`).toBe(untrue.length);
+      seen.suspicions += spans.length;
+      seen.falseAlarms += untrue.length;
+    }
+    if (process.env['PROVE']) console.info(seen);
+    expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
+  },
+);
 
 const crowded = (mode: 'cp' | 'ap', interventions: Run['interventions']): Incident =>
-  incidentOf(new Watch(runOf({ mode, interventions, settings: [{ path: 'crowd.size', value: 10 }] })).runUntil(15 * SECOND));
+  incidentOf(
+    new Watch(
+      runOf({ mode, interventions, settings: [{ path: 'crowd.size', value: 10 }] }),
+    ).runUntil(15 * SECOND),
+  );
 
-test.each(['cp', 'ap'] as const)('under %s, replicas are behind from 5 s after a cut until its repair', (mode) => {
-  const incident = crowded(mode, [
-    { kind: 'cut', at: 2 * SECOND, fibres: ISLAND },
-    { kind: 'heal', at: 11 * SECOND, fibres: ISLAND },
-  ]);
-  const [[raised, cleared] = [], ...others] = spansOf(incident, 'lag');
-  expect(others).toEqual([]);
-  expect([7 * SECOND, 8 * SECOND]).toContain(raised);
-  expect([12 * SECOND, 13 * SECOND]).toContain(cleared);
-});
+test.each(['cp', 'ap'] as const)(
+  'under %s, replicas are behind from 5 s after a cut until its repair',
+  (mode) => {
+    const incident = crowded(mode, [
+      { kind: 'cut', at: 2 * SECOND, fibres: ISLAND },
+      { kind: 'heal', at: 11 * SECOND, fibres: ISLAND },
+    ]);
+    const [[raised, cleared] = [], ...others] = spansOf(incident, 'lag');
+    expect(others).toEqual([]);
+    expect([7 * SECOND, 8 * SECOND]).toContain(raised);
+    expect([12 * SECOND, 13 * SECOND]).toContain(cleared);
+  },
+);
 
 test('a leader that is only slow is suspected in a false alarm', () => {
   const links = ['coast-road', 'western-line', 'sion-panvel-bridge', 'airoli', ...ISLAND];
   const { kpis, suspicions } = crowded(
     'cp',
-    links.map((id) => ({ kind: 'set', at: 3 * SECOND, path: `fibres.${id}.extra`, value: ms(400) })),
+    links.map((id) => ({
+      kind: 'set',
+      at: 3 * SECOND,
+      path: `fibres.${id}.extra`,
+      value: ms(400),
+    })),
   );
   expect(kpis.falseAlarms).toBeGreaterThan(0);
   expect(suspicions.filter(({ faultSince }) => faultSince !== null)).toEqual([]);

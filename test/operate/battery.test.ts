@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { BATTERY_TESTS, TARGETS, batteryRunsOf, checklistOf, incidentIn, testsOf } from '../../src/engine/internal.ts';
+import {
+  BATTERY_TESTS,
+  TARGETS,
+  batteryRunsOf,
+  checklistOf,
+  incidentIn,
+  testsOf,
+} from '../../src/engine/internal.ts';
 import { planBattery } from '../../src/engine/operate/battery.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
@@ -19,7 +26,8 @@ function batteryOf(run: Run) {
   };
 }
 
-const everyTest = (verdict: string) => Object.fromEntries(BATTERY_TESTS.map((name) => [name, verdict]));
+const everyTest = (verdict: string) =>
+  Object.fromEntries(BATTERY_TESTS.map((name) => [name, verdict]));
 const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
@@ -27,7 +35,14 @@ describe('the battery', SLOW, () => {
   test('replaces the scenario’s own faults, and finds that CP keeps its guarantees but misses the SLA', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
-    expect(answers).toMatchObject({ choice: 'no', quorum: 'yes', detection: 'yes', conflicts: 'yes', capacity: 'unknown', recovery: 'yes' });
+    expect(answers).toMatchObject({
+      choice: 'no',
+      quorum: 'yes',
+      detection: 'yes',
+      conflicts: 'yes',
+      capacity: 'unknown',
+      recovery: 'yes',
+    });
     const isolated = all.filter(({ test: name }) => name === 'isolation');
     expect(isolated).toHaveLength(5);
     for (const { incident, about } of isolated) {
@@ -40,11 +55,18 @@ describe('the battery', SLOW, () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
-    expect(answers).toMatchObject({ choice: 'yes', consensus: 'unknown', conflicts: 'no', recovery: 'no' });
+    expect(answers).toMatchObject({
+      choice: 'yes',
+      consensus: 'unknown',
+      conflicts: 'no',
+      recovery: 'no',
+    });
   });
 
   test('finds a payment switch that makes money, in a run that replays from its link', () => {
-    const { all, verdicts } = batteryOf(runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }));
+    const { all, verdicts } = batteryOf(
+      runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }),
+    );
     expect(verdicts['partial-partition']).toBe('broken');
     for (const one of all.filter(({ verdict }) => verdict === 'broken')) {
       const link = decodeLink(linkTo(one)!);
@@ -56,21 +78,39 @@ describe('the battery', SLOW, () => {
 
   test('answers for capacity from a run at twice the load', () => {
     const capacityAt = (serviceMicros: number) => {
-      const plan = planBattery(runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }));
-      const all = batteryRunsOf(plan, plan.cases.map((one) => (one.test === 'load' ? incidentIn(one) : null)));
+      const plan = planBattery(
+        runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),
+      );
+      const all = batteryRunsOf(
+        plan,
+        plan.cases.map((one) => (one.test === 'load' ? incidentIn(one) : null)),
+      );
       const [once, twice, fourTimes] = all.map(({ incident }) => incident.requests);
       expect([twice! / once!, fourTimes! / once!].map(Math.round)).toEqual([2, 4]);
-      return checklistOf(plan, all, TARGETS.fintech).find(({ name }) => name === 'capacity')!.answer;
+      return checklistOf(plan, all, TARGETS.fintech).find(({ name }) => name === 'capacity')!
+        .answer;
     };
     expect([ms(0.2), ms(5)].map(capacityAt)).toEqual(['yes', 'no']);
   });
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains'];
-  test.each(names)('explains every request that goes wrong in %s, and finds no guarantee broken', (scenario) => {
-    const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
-    expect(all).toHaveLength(plan.cases.length);
-    expect(Object.values(verdicts)).not.toContain('untested');
-    const suspect = all.filter(({ incident, verdict }) => incident.classes.unexplained > 0 || verdict === 'broken');
-    expect(suspect.map(({ test: name, about, incident }) => [name, about, incident.broken, incident.classes])).toEqual([]);
-  });
+  test.each(names)(
+    'explains every request that goes wrong in %s, and finds no guarantee broken',
+    (scenario) => {
+      const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
+      expect(all).toHaveLength(plan.cases.length);
+      expect(Object.values(verdicts)).not.toContain('untested');
+      const suspect = all.filter(
+        ({ incident, verdict }) => incident.classes.unexplained > 0 || verdict === 'broken',
+      );
+      expect(
+        suspect.map(({ test: name, about, incident }) => [
+          name,
+          about,
+          incident.broken,
+          incident.classes,
+        ]),
+      ).toEqual([]);
+    },
+  );
 });

@@ -9,7 +9,8 @@ import { decodeLink } from '../../src/share/link.ts';
 import { runOf, simulated } from '../engine/runs.ts';
 
 const RUNS = process.env['PROVE'] ? 200 : 30;
-const search = (run: Partial<Run>, goal: Goal) => [...searchForBreak({ run: runOf(run), goal, runs: RUNS })].at(-1)!;
+const search = (run: Partial<Run>, goal: Goal) =>
+  [...searchForBreak({ run: runOf(run), goal, runs: RUNS })].at(-1)!;
 
 function replayed(found: Finding | null) {
   const link = decodeLink(linkTo(found!)!);
@@ -22,36 +23,56 @@ function fewestLinks(scenario: Scenario): number {
   const silences = (cut: string[]): boolean =>
     strandedSites(scenario, cut).length > 0 ||
     sidesOf(scenario, cut).some(
-      ({ hosts }) => 2 * hosts.length <= scenario.hosts.length && scenario.clients.some(({ host }) => hosts.includes(host)),
+      ({ hosts }) =>
+        2 * hosts.length <= scenario.hosts.length &&
+        scenario.clients.some(({ host }) => hosts.includes(host)),
     );
   let sets: string[][] = [[]];
-  while (!sets.some(silences)) sets = sets.flatMap((set) => scenario.fibres.map(({ id }) => [...set, id]));
+  while (!sets.some(silences))
+    sets = sets.flatMap((set) => scenario.fibres.map(({ id }) => [...set, id]));
   return sets[0]!.length;
 }
 
 describe('Break my system', { timeout: 600_000 }, () => {
-  test.each(['mumbai', 'india'])('finds two payments that race under QUORUM in %s, with nothing cut', (scenario) => {
-    const { found } = search({ scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] }, 'violation');
-    expect(found).toMatchObject({ faults: [], requests: 2 });
-    const simulation = replayed(found);
-    expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual(['update ok', 'update ok']);
-    expect(simulation.measures().violations).toMatchObject([{ kind: 'fork' }]);
-  });
+  test.each(['mumbai', 'india'])(
+    'finds two payments that race under QUORUM in %s, with nothing cut',
+    (scenario) => {
+      const { found } = search(
+        { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
+        'violation',
+      );
+      expect(found).toMatchObject({ faults: [], requests: 2 });
+      const simulation = replayed(found);
+      expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual([
+        'update ok',
+        'update ok',
+      ]);
+      expect(simulation.measures().violations).toMatchObject([{ kind: 'fork' }]);
+    },
+  );
 
-  test.each(['mumbai', 'india'])('finds the fewest links that silence a client in %s', (scenario) => {
-    const { found } = search({ scenario }, 'outage');
-    const simulation = replayed(found);
-    expect(found!.faults.map(({ kind }) => kind)).toEqual(Array(fewestLinks(simulation.scenario)).fill('cut'));
-    expect(simulation.history.map(isServed)).toEqual([false, false]);
-    for (const { from, to } of found!.faults) expect(to - from).toBeLessThan(3_500_000);
-  });
+  test.each(['mumbai', 'india'])(
+    'finds the fewest links that silence a client in %s',
+    (scenario) => {
+      const { found } = search({ scenario }, 'outage');
+      const simulation = replayed(found);
+      expect(found!.faults.map(({ kind }) => kind)).toEqual(
+        Array(fewestLinks(simulation.scenario)).fill('cut'),
+      );
+      expect(simulation.history.map(isServed)).toEqual([false, false]);
+      for (const { from, to } of found!.faults) expect(to - from).toBeLessThan(3_500_000);
+    },
+  );
 
   test('finds no violation under CP, and says in how many runs', () => {
     expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
   });
 
   test('finds the partition in which an injected bug breaks CP', () => {
-    const settings = [{ path: 'services.main.raft.bug', value: 'majority-of-reachable' }, { path: 'services.main.raft.checkQuorum', value: false }];
+    const settings = [
+      { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
+      { path: 'services.main.raft.checkQuorum', value: false },
+    ];
     const { found } = search({ settings }, 'violation');
     expect(found!.incident.broken).toContain('linearizable');
     expect(replayed(found).measures().verdict).toBe('violated');

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { BUGS, createSimulation, resolveScenario, trySeed } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Scenario } from '../../src/engine/index.ts';
-import { Watch, adviceOf, alternativesTo, incidentIn, isServed } from '../../src/engine/internal.ts';
+import {
+  Watch,
+  adviceOf,
+  alternativesTo,
+  incidentIn,
+  isServed,
+} from '../../src/engine/internal.ts';
 import type { Incident } from '../../src/engine/internal.ts';
 import { watcher } from '../../src/worker/batch/watch.ts';
 import { THRESHOLDS } from '../../src/engine/operate/targets.ts';
@@ -31,7 +37,9 @@ const onAllLinks = (what: string, value: number): Intervention[] =>
 
 function leaderOf(run: Run): string {
   const simulation = simulated(run, at - 1);
-  const { host } = simulation.replicas.find(({ slot }) => simulation.facts(slot)?.role === 'leader')!;
+  const { host } = simulation.replicas.find(
+    ({ slot }) => simulation.facts(slot)?.role === 'leader',
+  )!;
   return simulation.scenario.hosts[host]!.id;
 }
 const LEADER = leaderOf(planted('cp', [], {}));
@@ -42,21 +50,103 @@ describe('a fault that is planted alone', () => {
   const later = 5 * SECOND;
   const pairs: [string, string][] = [[LEADER, HOST]];
   test.each<[string, Run, string, string]>([
-    ['a crash of the client’s replica', planted('ap', [{ kind: 'crash', at, host: HOST }, check(later, CLIENT)], {}), 'outage', 'replica-down'],
-    ['a pause of the client’s replica', planted('cp', [{ kind: 'pause', at, host: HOST }, check(later, CLIENT)], {}), 'outage', 'replica-down'],
-    ['a client cut off from its replica', planted('ap', [cut(['indore-mumbai']), check(later, 'lata')], {}, 'india'), 'outage', 'replica-unreachable'],
-    ['lossy links', planted('tunable', [...onAllLinks('loss', 0.9), check(later, CLIENT)], {}), 'outage', 'messages-lost'],
-    ['a partition under CP', planted('cp', [cut(ISLAND), pay(later, 'asha', 1)], {}), 'chosen-consistency', 'no-quorum'],
-    ['a partition under QUORUM', planted('tunable', [cut(ISLAND), pay(later, 'asha', 1)], {}), 'chosen-consistency', 'no-quorum'],
-    ['a follower that cannot hear its leader', planted('cp', [{ kind: 'block', at, pairs }, check(later, CLIENT)], {}), 'chosen-consistency', 'leader-unreachable'],
-    ['a partition under AP', planted('ap', [cut(ISLAND), pay(later, 'asha', 1), check(later + SECOND, 'ravi')], {}), 'chosen-availability', 'stale-read'],
-    ['a clock that is behind', planted('ap', [{ kind: 'skew', at, host: HOST, offset: -60 * SECOND }], { ...CROWD, 'services.main.dynamo.bareClock': true }), 'chosen-availability', 'lost-write'],
-    ['slow hosts', planted('cp', [], { ...CROWD, 'services.main.serviceMicros': ms(40) }), 'overload', 'queue-full'],
-    ['a crash of the leader', planted('cp', [{ kind: 'crash', at, host: LEADER }, pay(at + ms(1), CLIENT, 1)], {}), 'settings', 'election'],
-    ['a timeout shorter than a round trip', planted('cp', [check(later, CLIENT)], { [`clients.${CLIENT}.deadline`]: ms(20) }), 'settings', 'short-timeout'],
-    ['a failure detector that is too quick', planted('tunable', [...onAllLinks('extra', 2 * SECOND), check(at + SECOND, CLIENT)], {}), 'settings', 'false-suspicion'],
-    ['contention under SERIAL', planted('tunable', [], { ...CROWD, ...SERIAL, 'crowd.keys': 1 }), 'settings', 'contention'],
-    ['a switch of mode', planted('cp', [pay(later, CLIENT, 1), { kind: 'switch', at: later + ms(5), service: 'main', mode: 'ap' }], {}), 'settings', 'mode-switch'],
+    [
+      'a crash of the client’s replica',
+      planted('ap', [{ kind: 'crash', at, host: HOST }, check(later, CLIENT)], {}),
+      'outage',
+      'replica-down',
+    ],
+    [
+      'a pause of the client’s replica',
+      planted('cp', [{ kind: 'pause', at, host: HOST }, check(later, CLIENT)], {}),
+      'outage',
+      'replica-down',
+    ],
+    [
+      'a client cut off from its replica',
+      planted('ap', [cut(['indore-mumbai']), check(later, 'lata')], {}, 'india'),
+      'outage',
+      'replica-unreachable',
+    ],
+    [
+      'lossy links',
+      planted('tunable', [...onAllLinks('loss', 0.9), check(later, CLIENT)], {}),
+      'outage',
+      'messages-lost',
+    ],
+    [
+      'a partition under CP',
+      planted('cp', [cut(ISLAND), pay(later, 'asha', 1)], {}),
+      'chosen-consistency',
+      'no-quorum',
+    ],
+    [
+      'a partition under QUORUM',
+      planted('tunable', [cut(ISLAND), pay(later, 'asha', 1)], {}),
+      'chosen-consistency',
+      'no-quorum',
+    ],
+    [
+      'a follower that cannot hear its leader',
+      planted('cp', [{ kind: 'block', at, pairs }, check(later, CLIENT)], {}),
+      'chosen-consistency',
+      'leader-unreachable',
+    ],
+    [
+      'a partition under AP',
+      planted('ap', [cut(ISLAND), pay(later, 'asha', 1), check(later + SECOND, 'ravi')], {}),
+      'chosen-availability',
+      'stale-read',
+    ],
+    [
+      'a clock that is behind',
+      planted('ap', [{ kind: 'skew', at, host: HOST, offset: -60 * SECOND }], {
+        ...CROWD,
+        'services.main.dynamo.bareClock': true,
+      }),
+      'chosen-availability',
+      'lost-write',
+    ],
+    [
+      'slow hosts',
+      planted('cp', [], { ...CROWD, 'services.main.serviceMicros': ms(40) }),
+      'overload',
+      'queue-full',
+    ],
+    [
+      'a crash of the leader',
+      planted('cp', [{ kind: 'crash', at, host: LEADER }, pay(at + ms(1), CLIENT, 1)], {}),
+      'settings',
+      'election',
+    ],
+    [
+      'a timeout shorter than a round trip',
+      planted('cp', [check(later, CLIENT)], { [`clients.${CLIENT}.deadline`]: ms(20) }),
+      'settings',
+      'short-timeout',
+    ],
+    [
+      'a failure detector that is too quick',
+      planted('tunable', [...onAllLinks('extra', 2 * SECOND), check(at + SECOND, CLIENT)], {}),
+      'settings',
+      'false-suspicion',
+    ],
+    [
+      'contention under SERIAL',
+      planted('tunable', [], { ...CROWD, ...SERIAL, 'crowd.keys': 1 }),
+      'settings',
+      'contention',
+    ],
+    [
+      'a switch of mode',
+      planted(
+        'cp',
+        [pay(later, CLIENT, 1), { kind: 'switch', at: later + ms(5), service: 'main', mode: 'ap' }],
+        {},
+      ),
+      'settings',
+      'mode-switch',
+    ],
   ])('%s gets its class and no other', (_, run, kind, reason) => {
     const { classes, wrong, causes } = incidentOf(run);
     expect(causes.map((cause) => cause.reason)).toContain(reason);
@@ -97,7 +187,9 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
     ]);
     expect(wrong.size).toBeGreaterThan(10);
     expect(Object.values(incident.classes).reduce((a, b) => a + b)).toBe(wrong.size);
-    expect(incident.sites.reduce((sum, one) => sum + one.unanswered + one.inconsistent, 0)).toBe(wrong.size);
+    expect(incident.sites.reduce((sum, one) => sum + one.unanswered + one.inconsistent, 0)).toBe(
+      wrong.size,
+    );
     expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
   });
 
@@ -117,15 +209,30 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
 });
 
 test('a run without faults has no alert, no suspicion and nothing wrong', () => {
-  expect(incidentOf(planted('cp', []))).toMatchObject({ wrong: 0, alerts: [], suspicions: [], events: [] });
+  expect(incidentOf(planted('cp', []))).toMatchObject({
+    wrong: 0,
+    alerts: [],
+    suspicions: [],
+    events: [],
+  });
 });
 
 test('the worker’s report is the same whether it follows a run or starts afresh', () => {
   const ask = watcher();
   const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
-  const steps = [[calm, 2.05], [faulty, 6.33], [faulty, 4], [calm, 5]] as const;
+  const steps = [
+    [calm, 2.05],
+    [faulty, 6.33],
+    [faulty, 4],
+    [calm, 5],
+  ] as const;
   for (const [run, seconds] of steps) {
-    const question = { kind: 'watch', run, until: seconds * SECOND, thresholds: THRESHOLDS } as const;
+    const question = {
+      kind: 'watch',
+      run,
+      until: seconds * SECOND,
+      thresholds: THRESHOLDS,
+    } as const;
     expect(ask(question)).toEqual(watcher()(question));
   }
 });
@@ -152,7 +259,9 @@ describe('advice', () => {
   });
 
   test('is empty if no rerun helps, as when the client’s own replica is down', () => {
-    const { others, advice } = advised(planted('cp', [{ kind: 'crash', at, host: HOST }, check(5 * SECOND, CLIENT)], {}));
+    const { others, advice } = advised(
+      planted('cp', [{ kind: 'crash', at, host: HOST }, check(5 * SECOND, CLIENT)], {}),
+    );
     expect(others.length).toBeGreaterThan(1);
     expect(advice).toEqual([]);
   });

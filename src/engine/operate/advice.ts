@@ -79,7 +79,9 @@ export function adviceOf(
   );
   const advice = harms.flatMap((helps) =>
     sound
-      .filter(({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps])
+      .filter(
+        ({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps],
+      )
       .sort((a, b) => a.result[helps] - b.result[helps] || a.result.wrong - b.result.wrong)
       .map(({ alternative, result: { unanswered, inconsistent } }) => ({
         ...alternative,

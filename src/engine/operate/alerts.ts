@@ -69,7 +69,9 @@ export function alertsOf(watch: Watch, measures: Measures, thresholds: Threshold
       const value = signals[name](tick);
       if (value > 0 && value >= thresholds[name]) {
         if (!open)
-          alerts.push((open = { name, raised: tick * TICK, cleared: null, peak: 0, isTrue: false }));
+          alerts.push(
+            (open = { name, raised: tick * TICK, cleared: null, peak: 0, isTrue: false }),
+          );
         open.peak = Math.max(open.peak, value);
         open.isTrue ||= name !== 'suspicion' || right[tick]! > 0;
       } else if (open) {

@@ -33,7 +33,9 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
   const crowded =
-    scenario.crowd && scenario.crowd.size < CROWD && withSettings(run, [{ path: 'crowd.size', value: CROWD }]);
+    scenario.crowd &&
+    scenario.crowd.size < CROWD &&
+    withSettings(run, [{ path: 'crowd.size', value: CROWD }]);
   if (crowded) return crowded;
   const phones = phonesOf(scenario).slice(0, PHONES_MAX);
   const interventions = Array.from({ length: END / SECOND - 4 }, (_, second) =>
@@ -45,42 +47,52 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   return { scenario, run: { ...run, interventions } };
 }
 
-/** The same run with `times` the requests: more background clients, or else shorter gaps. Null past the limits. */
+/** The same run with `times` the requests: more clients, or else shorter gaps. Null past the limits. */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
   if (crowd?.size) return withSettings(run, [{ path: 'crowd.size', value: times * crowd.size }]);
   const loaded = clients.filter(({ workload }) => workload);
   if (loaded.length === 0) return null;
-  const written = (fields: Partial<Scenario>) => withFields(run, fields);
   const twins = Array.from({ length: times - 1 }, (_, n) =>
     loaded.map((one) => ({ ...one, id: `${one.id}-x${n + 2}` })),
   ).flat();
   const faster = clients.map(({ workload: load, ...one }) => {
     const gap = (micros: Micros): Micros => Math.ceil(micros / times);
-    return load ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } } : one;
+    return load
+      ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
+      : one;
   });
   // A client has one request open at a time, so a gap must not be shorter than its deadline.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
-  return written({ clients: [...clients, ...twins] }) ?? (fits ? written({ clients: faster }) : null);
+  return (
+    withFields(run, { clients: [...clients, ...twins] }) ??
+    (fits ? withFields(run, { clients: faster }) : null)
+  );
 }
 
 /** The host that leads the first service with clients at this time; its first host if it has no leader. */
 function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
   const simulation = createSimulation(run, { measured: false });
   simulation.runUntil(at - 1);
-  const leaders = simulation.replicas.filter(({ slot }) => simulation.facts(slot)?.role === 'leader');
+  const leaders = simulation.replicas.filter(
+    ({ slot }) => simulation.facts(slot)?.role === 'leader',
+  );
   const services = Object.values(scenario.services);
   const leader = leaders.find(({ service }) => services[service]!.hosts.length > 1);
-  return { host: leader ? scenario.hosts[leader.host]!.id : services[0]!.hosts[0]!, leads: !!leader };
+  return {
+    host: leader ? scenario.hosts[leader.host]!.id : services[0]!.hosts[0]!,
+    leads: !!leader,
+  };
 }
 
 /** The first place, and its neighbours for as long as they hold no more than half of `peers`. */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
-  const touches = (place: Place): boolean =>
-    scenario.fibres.some(({ a, b }) =>
-      side.some(({ sites }) => sites.some((site) => (site === a && place.sites.includes(b)) || (site === b && place.sites.includes(a)))),
-    );
+  const touches = ({ sites }: Place): boolean => {
+    const inside = side.flatMap((place) => place.sites);
+    const joins = (a: string, b: string): boolean => inside.includes(a) && sites.includes(b);
+    return scenario.fibres.some(({ a, b }) => joins(a, b) || joins(b, a));
+  };
   for (const place of places.slice(1)) {
     const held = [...side, place].flatMap(({ hosts }) => hosts.filter((id) => peers.includes(id)));
     if (touches(place) && 2 * held.length <= peers.length) side.push(place);
@@ -93,7 +105,10 @@ function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
   return scenario.fibres
     .filter(({ id }) => long.length === 0 || long.includes(id))
     .flatMap(({ id, latency }) => {
-      const [path, value] = [`fibres.${id}.extra`, Math.round((SPIKE - 1) * typicalOf(latency).median)];
+      const [path, value] = [
+        `fibres.${id}.extra`,
+        Math.round((SPIKE - 1) * typicalOf(latency).median),
+      ];
       return [
         { kind: 'set', at: from, path, value },
         { kind: 'set', at: to, path, value: 0 },
@@ -101,15 +116,21 @@ function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
     });
 }
 
-const crashes = (hosts: readonly string[], from: Micros, every: Micros, to: Micros): Intervention[] =>
+const crashes = (
+  hosts: readonly string[],
+  from: Micros,
+  every: Micros,
+  to: Micros,
+): Intervention[] =>
   hosts.flatMap((host, nth) => [
     { kind: 'crash', at: from + nth * every, host },
     { kind: 'restart', at: to, host },
   ]);
 
 export function planBattery(given: Run): BatteryPlan {
-  const start = trafficStartOf(calmOf(given).scenario);
-  const calm = withTraffic(calmOf(given), start);
+  const quiet = calmOf(given);
+  const start = trafficStartOf(quiet.scenario);
+  const calm = withTraffic(quiet, start);
   const { scenario } = calm;
   const span = { from: start + FROM, to: start + TO };
   const { from, to } = span;
@@ -117,24 +138,37 @@ export function planBattery(given: Run): BatteryPlan {
   const all = placesIn(scenario);
   const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
   const places = [home, ...all.filter((place) => place !== home)];
+  // The replicas of the leader's service.
   const { hosts: peers } = Object.values(scenario.services).find(
     ({ hosts }) => hosts.includes(leader.host) && (hosts.length > 1 || !leader.leads),
   )!;
   const ofPeers = places.filter(({ hosts }) => hosts.some((host) => peers.includes(host)));
   const [, other] = ofPeers.length > 1 ? ofPeers : places;
-  const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(0, Math.floor(peers.length / 2) + 1);
+  const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(
+    0,
+    Math.floor(peers.length / 2) + 1,
+  );
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
   const side = minorityAround(scenario, ofPeers, peers);
   const cases: BatteryCase[] = [];
-  const add = (test: BatteryCase['test'], about: readonly string[], faults: Intervention[] | null, base = calm) => {
+  /** Null stands for a run that needs no fault. An empty list is a failure that does not fit the scenario. */
+  const add = (
+    test: BatteryCase['test'],
+    about: readonly string[],
+    faults: Intervention[] | null,
+    base = calm,
+  ) => {
     if (faults?.length === 0) return;
-    const interventions = [...base.run.interventions, ...(faults ?? [])].sort((a, b) => a.at - b.at);
+    const interventions = [...base.run.interventions, ...(faults ?? [])].sort(
+      (a, b) => a.at - b.at,
+    );
     cases.push({ test, about, run: { ...base.run, interventions }, until: start + END });
   };
   const ids = (some: readonly Place[]): string[] => some.map(({ id }) => id);
   add('split-brain', ids(side), other ? cutOff(scenario, side, span) : []);
   add('latency-spike', [], spike(scenario, span));
-  for (const place of other ? all : []) add('isolation', [place.id], cutOff(scenario, [place], span));
+  for (const place of other ? all : [])
+    add('isolation', [place.id], cutOff(scenario, [place], span));
   if (other) {
     add('partial-partition', ids([home, other]), apart(home, other, span));
     add('one-way', ids([home, other]), apart(home, other, span, true));
@@ -148,7 +182,9 @@ export function planBattery(given: Run): BatteryPlan {
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
   // Without a service time no load can slow a host down, so a load test would pass whatever the system.
-  const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some((one) => one.serviceMicros);
+  const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
+    (one) => one.serviceMicros,
+  );
   const twice = hasQueues && underLoad(calm, 2);
   (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {
     if (loaded) add('load', [String(1 << doublings)], null, loaded);

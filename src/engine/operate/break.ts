@@ -2,6 +2,7 @@
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { cutOff, placesIn } from '../scenario/failures.ts';
+import type { FailureSpan } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { Dice } from '../swarm/dice.ts';
 import { calmOf, phonesOf, requestOf, trafficStartOf, withSettings } from './calm.ts';
@@ -25,11 +26,20 @@ const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
 
 function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario): Intervention[] {
-  if (kind === 'cut')
-    return (['cut', 'heal'] as const).map((is, at) => ({ kind: is, at: at ? to : from, fibres: [target] }));
+  if (kind === 'cut') {
+    return [
+      { kind, at: from, fibres: [target] },
+      { kind: 'heal', at: to, fibres: [target] },
+    ];
+  }
   if (kind === 'block') {
-    const pairs = hosts.flatMap(({ id }): [string, string][] => (id === target ? [] : [[id, target]]));
-    return (['block', 'unblock'] as const).map((is, at) => ({ kind: is, at: at ? to : from, pairs }));
+    const pairs = hosts.flatMap(({ id }): [string, string][] =>
+      id === target ? [] : [[id, target]],
+    );
+    return [
+      { kind, at: from, pairs },
+      { kind: 'unblock', at: to, pairs },
+    ];
   }
   return [
     { kind, at: from, host: target },
@@ -37,32 +47,64 @@ function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario)
   ];
 }
 
-/** `most` faults at most. Stopping a client's own host would silence it trivially, so an outage is sought in links. */
-function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start: Micros): Trial {
-  const dice = new Dice(seed, 47);
-  const between = (min: Micros, max: Micros): Micros => GRAIN * dice.between(min / GRAIN, max / GRAIN);
+const between = (dice: Dice, min: Micros, max: Micros): Micros =>
+  GRAIN * dice.between(min / GRAIN, max / GRAIN);
+
+/** Stopping a client's own host would silence it trivially, so an outage is sought in links alone. */
+function drawFaults(
+  dice: Dice,
+  scenario: Scenario,
+  goal: Goal,
+  span: FailureSpan,
+  most: number,
+): Fault[] {
   const { fibres, hosts, sites, cuts } = scenario;
-  const from = start + between(FIRST, LAST_START);
-  const span = { from, to: from + (goal === 'outage' ? LONGEST : between(SECOND, LONGEST)) };
-  const around = [...placesIn(scenario), ...sites.map(({ id }) => ({ id, sites: [id], hosts: [] }))];
+  const around = [
+    ...placesIn(scenario),
+    ...sites.map(({ id }) => ({ id, sites: [id], hosts: [] })),
+  ];
   const partitions = [
     ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
-    ...around.map((place) => cutOff(scenario, [place], span).flatMap((one) => (one.kind === 'cut' ? one.fibres : []))),
+    ...around.map((place) =>
+      cutOff(scenario, [place], span).flatMap((one) => (one.kind === 'cut' ? one.fibres : [])),
+    ),
   ].filter(({ length }) => length > 0 && length <= most);
   const faults = new Map<string, Fault>();
   const add = (kind: Fault['kind'], target: string, when = span): void => {
     if (faults.size < most) faults.set(`${kind === 'cut'} ${target}`, { kind, target, ...when });
   };
-  if (partitions.length > 0 && dice.chance(50)) for (const id of dice.oneOf(partitions)) add('cut', id);
-  for (let left = dice.between(faults.size > 0 || goal !== 'outage' ? 0 : 1, FAULTS_MAX); left > 0; left--) {
-    const later = from + between(0, span.to - from - GRAIN);
+  if (partitions.length > 0 && dice.chance(50))
+    for (const id of dice.oneOf(partitions)) add('cut', id);
+  for (
+    let left = dice.between(faults.size > 0 || goal !== 'outage' ? 0 : 1, FAULTS_MAX);
+    left > 0;
+    left--
+  ) {
+    const later = between(dice, span.from, span.to - GRAIN);
     const isCut = goal === 'outage' || dice.chance(40) || hosts.length < 2;
-    if (!isCut) add(dice.oneOf(['crash', 'pause', 'block']), dice.oneOf(hosts).id, { from: later, to: span.to });
+    if (!isCut)
+      add(dice.oneOf(['crash', 'pause', 'block']), dice.oneOf(hosts).id, {
+        from: later,
+        to: span.to,
+      });
     else if (fibres.length > 0) add('cut', dice.oneOf(fibres).id);
   }
+  return [...faults.values()];
+}
+
+/** Several phones that share a key ask at the same moments. For an outage, any phones do. */
+function drawRequests(
+  dice: Dice,
+  scenario: Scenario,
+  goal: Goal,
+  span: FailureSpan,
+): Intervention[] {
+  const { from } = span;
   const all = phonesOf(scenario);
   const { service, key } = all.length > 0 ? dice.oneOf(all) : { service: '', key: '' };
-  const sharing = all.filter((one) => goal === 'outage' || (one.service === service && one.key === key));
+  const sharing = all.filter(
+    (one) => goal === 'outage' || (one.service === service && one.key === key),
+  );
   const phones = sharing.length > PHONES_MAX ? dice.some(sharing).slice(0, PHONES_MAX) : sharing;
   const soon = (most: number): Micros => (GRAIN / 10) * dice.between(1, most);
   // Protocols are most delicate just after a fault has begun, and around its repair.
@@ -70,10 +112,17 @@ function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start:
     goal === 'outage'
       ? [from + 5 * GRAIN, from + 5 * GRAIN + OUTAGE]
       : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
-  const requests = times.flatMap((at) =>
+  return times.flatMap((at) =>
     phones.map((phone) => requestOf(scenario, phone, at, goal === 'outage' || dice.chance(75))),
   );
-  return { seed, faults: [...faults.values()], requests };
+}
+
+function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start: Micros): Trial {
+  const dice = new Dice(seed);
+  const from = start + between(dice, FIRST, LAST_START);
+  const span = { from, to: from + (goal === 'outage' ? LONGEST : between(dice, SECOND, LONGEST)) };
+  const faults = drawFaults(dice, scenario, goal, span, most);
+  return { seed, faults, requests: drawRequests(dice, scenario, goal, span) };
 }
 
 const REACHED: Record<Goal, (incident: Incident) => boolean> = {
@@ -83,7 +132,7 @@ const REACHED: Record<Goal, (incident: Incident) => boolean> = {
   outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
 };
 
-/** Removes faults and requests one at a time, then halves each fault's length, for as long as `holds`. */
+/** Removes faults and requests one at a time, then moves each fault's ends together, for as long as `holds`. */
 function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
   let trial = found;
   const accepts = (change: Partial<Trial>): boolean => {
@@ -91,10 +140,12 @@ function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
     if (holds(smaller)) trial = smaller;
     return trial === smaller;
   };
-  for (let before = null; before !== trial; ) {
+  for (let before = null; before !== trial;) {
     before = trial;
-    for (let at = trial.faults.length; at-- > 0; ) accepts({ faults: trial.faults.toSpliced(at, 1) });
-    for (let at = trial.requests.length; at-- > 0; ) accepts({ requests: trial.requests.toSpliced(at, 1) });
+    for (let at = trial.faults.length; at-- > 0;)
+      accepts({ faults: trial.faults.toSpliced(at, 1) });
+    for (let at = trial.requests.length; at-- > 0;)
+      accepts({ requests: trial.requests.toSpliced(at, 1) });
   }
   for (let at = 0; at < trial.faults.length; at++) {
     for (let step = 32 * GRAIN; step >= GRAIN; step /= 2) {
@@ -109,21 +160,32 @@ function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
 }
 
 /** Yields after each random run. Once a run has reached the goal, only runs with fewer faults are drawn. */
-export function* searchForBreak({ run: given, goal, runs, from = 1 }: BreakQuestion): Generator<BreakProgress> {
+export function* searchForBreak({
+  run: given,
+  goal,
+  runs,
+  from = 1,
+}: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
   // The phones make a smaller example than a crowd, if two of them can meet on a key.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
-  const quiet = meet && withTraffic.scenario.crowd?.size && withSettings(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
+  const quiet =
+    meet &&
+    withTraffic.scenario.crowd?.size &&
+    withSettings(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
   const until = start + END;
   const runOf = ({ seed, faults, requests }: Trial): Run => ({
     ...base,
     seed,
-    interventions: [...faults.flatMap((one) => interventionsOf(one, scenario)), ...requests].sort((a, b) => a.at - b.at),
+    interventions: [...faults.flatMap((one) => interventionsOf(one, scenario)), ...requests].sort(
+      (a, b) => a.at - b.at,
+    ),
   });
-  const incidentIn = (trial: Trial): Incident => incidentOf(new Watch(runOf(trial)).runUntil(until));
+  const incidentIn = (trial: Trial): Incident =>
+    incidentOf(new Watch(runOf(trial)).runUntil(until));
   const holds = (trial: Trial): boolean => REACHED[goal](incidentIn(trial));
   let found: Finding | null = null;
   for (let tried = 1; tried <= runs; tried++) {

@@ -55,7 +55,12 @@ export function requestOf(
   isWrite: boolean,
 ): Intervention {
   const service = scenario.services[name]!;
-  const values = { text: client, place: 0, count: 1, key: payeesOf(service).find((to) => to !== key) };
+  const values = {
+    text: client,
+    place: 0,
+    count: 1,
+    key: payeesOf(service).find((to) => to !== key),
+  };
   const changes: Change[] = [
     { kind: 'pay', amount: 1 },
     { kind: 'add', amount: 1 },
@@ -66,7 +71,12 @@ export function requestOf(
     })),
   ];
   const write = (isWrite && !onlyReads ? changes : [])
-    .map((change): Intervention => ({ kind: 'invoke', at, client, act: { kind: 'change', key, change } }))
+    .map((change): Intervention => ({
+      kind: 'invoke',
+      at,
+      client,
+      act: { kind: 'change', key, change },
+    }))
     .find((one) => refusedBy(scenario, one) === null);
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }

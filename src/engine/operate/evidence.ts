@@ -36,7 +36,8 @@ export class Evidence implements Observer {
   of(id: OperationId): RequestEvidence {
     const parent = parentOperation(id);
     let known = this.requests.get(parent);
-    if (!known) this.requests.set(parent, (known = { activeUntil: 0, mishaps: new Set(), calls: [] }));
+    if (!known)
+      this.requests.set(parent, (known = { activeUntil: 0, mishaps: new Set(), calls: [] }));
     return known;
   }
 

@@ -2,13 +2,14 @@
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
-import type { Micros, Why } from '../model.ts';
+import type { Micros } from '../model.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
 import { anomaliesOf } from './anomalies.ts';
+import type { WrongAnswer } from './anomalies.ts';
 import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
 import type { Anomaly, IncidentClass, Reason } from './classes.ts';
 import { THRESHOLDS } from './targets.ts';
@@ -24,7 +25,6 @@ export interface Cause {
   /** When the first of them was sent, and by whom. */
   readonly first: Micros;
   readonly client: string;
-  readonly why: Why | undefined;
   last: Micros;
   readonly sites: string[];
 }
@@ -105,7 +105,9 @@ function eventsOf(watch: Watch, alerts: readonly Alert[], window: Micros): Incid
     .sort((a, b) => a.at - b.at);
   const signs = [
     ...alerts.flatMap(({ raised, isTrue }) => (isTrue ? [raised] : [])),
-    ...watch.suspicions.all.flatMap(({ since, faultSince }) => (faultSince === null ? [] : [since])),
+    ...watch.suspicions.all.flatMap(({ since, faultSince }) =>
+      faultSince === null ? [] : [since],
+    ),
   ].sort((a, b) => a - b);
   return all.map((what) => {
     if (!beginsFault(what)) return { what, noticedAt: null };
@@ -140,18 +142,23 @@ function firstViolationOf({ simulation }: Watch, { violations: [first] }: Measur
   return { at: first.time, isRace, clients: [...new Set(clients)] };
 }
 
-export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
-  const { simulation, outOfReach } = watch;
-  const { scenario, now } = simulation;
-  const measures = simulation.measures();
-  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
-  const { wrong, breached } = anomaliesOf(watch, measures);
+function causesOf(
+  watch: Watch,
+  finished: readonly OperationRecord[],
+  wrong: ReadonlyMap<number, WrongAnswer>,
+): Cause[] {
+  const {
+    simulation: { scenario },
+    outOfReach,
+  } = watch;
   const causes = new Map<string, Cause>();
   for (const one of finished) {
     const found = wrong.get(one.id);
     if (!found && isServed(one)) continue;
     const isOfAnswer = found && (found.breaks !== null || isServed(one));
-    const reason = isOfAnswer ? found.anomaly : (outOfReach.get(one.id) ?? whyWithinReach(watch, one));
+    const reason = isOfAnswer
+      ? found.anomaly
+      : (outOfReach.get(one.id) ?? whyWithinReach(watch, one));
     const ofAnswer = found?.breaks ? 'bug' : 'chosen-availability';
     const kind = isOfAnswer ? ofAnswer : UNANSWERED[reason as Reason];
     const cause = causes.get(`${kind} ${reason}`) ?? {
@@ -160,7 +167,6 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
       count: 0,
       first: one.invokedAt,
       client: scenario.clients[one.client]!.id,
-      why: one.why,
       last: 0,
       sites: [],
     };
@@ -170,8 +176,18 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     cause.last = Math.max(cause.last, one.finishedAt);
     causes.set(`${kind} ${reason}`, cause);
   }
+  return [...causes.values()].sort((a, b) => b.count - a.count);
+}
+
+export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
+  const { simulation, outOfReach } = watch;
+  const { scenario, now } = simulation;
+  const measures = simulation.measures();
+  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
+  const { wrong, breached } = anomaliesOf(watch, measures);
+  const causes = causesOf(watch, finished, wrong);
   const countOf = (kind: IncidentClass): number =>
-    [...causes.values()].reduce((sum, one) => sum + (one.class === kind ? one.count : 0), 0);
+    causes.reduce((sum, one) => sum + (one.class === kind ? one.count : 0), 0);
   const impactOn = (records: readonly OperationRecord[]) => ({
     requests: records.length,
     unanswered: records.filter((one) => !isServed(one)).length,
@@ -183,18 +199,24 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const alerts = alertsOf(watch, measures, thresholds);
   const events = eventsOf(watch, alerts, thresholds.window);
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
-  const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what.at;
+  const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what
+    .at;
   const { convergedAt, lostWrites, violations, latency } = measures;
-  const leaders = watch.leadership.until(now).filter(({ service }) => scenario.services[service]!.hosts.length > 1);
+  const leaders = watch.leadership
+    .until(now)
+    .filter(({ service }) => scenario.services[service]!.hosts.length > 1);
   const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
   return {
     at: now,
     ...totals,
     wrong: totals.unanswered + totals.inconsistent,
     classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
-    causes: [...causes.values()].sort((a, b) => b.count - a.count),
+    causes,
     sites: scenario.sites
-      .map(({ id }, at) => ({ site: id, ...impactOn(finished.filter(({ place }) => place === at)) }))
+      .map(({ id }, at) => ({
+        site: id,
+        ...impactOn(finished.filter(({ place }) => place === at)),
+      }))
       .filter(({ requests }) => requests > 0),
     broken: [
       ...new Set([

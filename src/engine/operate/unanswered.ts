@@ -105,9 +105,12 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
   const isQueued = ({ backlog }: Watched['ticks'][number]): boolean =>
     services.some((service) => backlog[service]! > QUEUE_SHARE * (to - from));
   const isElecting = services.some(isLeaderless);
-  const isWhole = epochs.every((epoch) => epoch.live.every((_, peer) => truth.reaches(epoch, slot, peer)));
+  const isWhole = epochs.every((epoch) =>
+    epoch.live.every((_, peer) => truth.reaches(epoch, slot, peer)),
+  );
   // Dropped heartbeats cause suspicions and elections too, unless a crash or a partition explains those.
-  const dropped = (mishap: Mishap): boolean => befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
+  const dropped = (mishap: Mishap): boolean =>
+    befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';
   if (why === 'timed-out' && ticks.some(isQueued)) return 'queue-long';
   if (dropped('lost')) return 'messages-lost';

@@ -57,7 +57,9 @@ export const batteryRunsOf = (
 
 export const testsOf = (all: readonly BatteryRun[]) =>
   BATTERY_TESTS.map((name) => {
-    const runs = all.filter(({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name);
+    const runs = all.filter(
+      ({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name,
+    );
     const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
     return { name, verdict: worst ?? 'untested', runs };
   });

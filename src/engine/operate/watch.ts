@@ -88,7 +88,9 @@ export class Watch {
     const backlog = Object.values(scenario.services).map(({ serviceMicros = 0 }, service) =>
       Math.max(
         ...services[service]!.map(
-          ({ host }) => Math.max(0, (queues[host] ?? 0) - 1) * (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
+          ({ host }) =>
+            Math.max(0, (queues[host] ?? 0) - 1) *
+            (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
         ),
       ),
     );

@@ -7,7 +7,8 @@ export const en = {
     whatToSimulate: (p: { usage: string }) => `What to simulate? ${p.usage}`,
     incidentOfOneRun: '--incident reports on one run: leave out --runs and --readings.',
     needs: (p: { option: string; other: string }) => `${p.option} needs ${p.other}.`,
-    notBoth: (p: { option: string; other: string }) => `${p.option} does not go with ${p.other}: leave one out.`,
+    notBoth: (p: { option: string; other: string }) =>
+      `${p.option} does not go with ${p.other}: leave one out.`,
     whatToTest: (p: { usage: string }) => `What to test? ${p.usage}`,
     recordsOneRun: '--history and --trace record one run: leave out --runs.',
     printsOnly: (p: { option: string }) => `--print-scenario runs nothing: leave out ${p.option}.`,

@@ -39,7 +39,8 @@ export const hiLatn: CliMessages = {
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
-    battery: 'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
+    battery:
+      'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
   },

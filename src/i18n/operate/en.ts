@@ -97,8 +97,7 @@ export const en = {
     none: (p: { n: number }) => `No advice: none of ${plural(p.n, 'rerun')} did clearly better.`,
     asOf: (p: { at: string }) => `Rerun up to ${p.at}.`,
     noBug: 'Without the injected bug',
-    unanswered: (p: { from: number; to: number }) =>
-      `unanswered ${count(p.from)} → ${count(p.to)}`,
+    unanswered: (p: { from: number; to: number }) => `unanswered ${count(p.from)} → ${count(p.to)}`,
     inconsistent: (p: { from: number; to: number }) =>
       `inconsistent ${count(p.from)} → ${count(p.to)}`,
     but: 'but',

@@ -92,7 +92,8 @@ export const hiLatn: OperateMessages = {
     title: 'Salah',
     lead: 'Wahi requests aur wahi faults, doosre modes, levels aur strategies mein phir se chalakar.',
     find: 'Phir se chalakar upaay dhoondhiye',
-    none: (p) => `Koi salah nahi: ${count(p.n)} mein se koi bhi rerun saaf taur par behtar nahi raha.`,
+    none: (p) =>
+      `Koi salah nahi: ${count(p.n)} mein se koi bhi rerun saaf taur par behtar nahi raha.`,
     asOf: (p) => `${p.at} tak phir se chalaya gaya.`,
     noBug: 'Injected bug ke bina',
     unanswered: (p) => `bina jawab ${count(p.from)} → ${count(p.to)}`,

@@ -61,9 +61,15 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
   for (const { what, noticedAt } of events) {
     const [label, to] = eventOf(w, what);
-    const noticed = noticedAt ? report.noticed({ after: duration(noticedAt - what.at) }) : report.unnoticed;
+    const noticed = noticedAt
+      ? report.noticed({ after: duration(noticedAt - what.at) })
+      : report.unnoticed;
     const group = groups.get(`${what.at} ${label}`) ?? { at: what.at, label, to: [], note: '' };
-    groups.set(`${what.at} ${label}`, { ...group, to: [...group.to, ...to], note: beginsFault(what) ? noticed : '' });
+    groups.set(`${what.at} ${label}`, {
+      ...group,
+      to: [...group.to, ...to],
+      note: beginsFault(what) ? noticed : '',
+    });
   }
   const row = (at: number, text: ReportElement | string, note: string) => ({ at, text, note });
   const all = [
@@ -96,7 +102,11 @@ export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, ta
   if (value === null) return el('td', el('small', says.kpis.none));
   const isMet = meetsTarget(name, value, targets);
   const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
-  return el(isMet ? 'td.good' : 'td.bad', el('b', kpiText(name, value)), el('small', ` ${verdict}`));
+  return el(
+    isMet ? 'td.good' : 'td.bad',
+    el('b', kpiText(name, value)),
+    el('small', ` ${verdict}`),
+  );
 }
 
 export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
@@ -146,7 +156,9 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
         section(kpis.title, table(kpis.heads, kpiRows)),
         incident.events.length + incident.alerts.length + incident.wrong > 0 &&
           timelineOf(w, incident),
-        facts.link !== null && facts.link.length <= LINK_MAX && section(report.repeat, el('p', el('code', facts.link))),
+        facts.link !== null &&
+          facts.link.length <= LINK_MAX &&
+          section(report.repeat, el('p', el('code', facts.link))),
       ],
     ],
     footer: report.footer,

@@ -79,7 +79,8 @@ export function guaranteeLines(w: Wording, { broken, breached }: Incident): stri
 export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
   const { kind, id, helps } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
-  const change = (harm: typeof helps) => says.advice[harm]({ from: before[harm], to: advice[harm] });
+  const change = (harm: typeof helps) =>
+    says.advice[harm]({ from: before[harm], to: advice[harm] });
   const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
   return {
     title: kind === 'no-bug' ? says.advice.noBug : kind === 'level' ? id : name(kind, id),
@@ -136,7 +137,9 @@ export function answerText(
       }),
     );
   const target = says.target({ limit: CHECKED[name](limit) });
-  return [`${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`, ...loads].join('; ');
+  return [`${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`, ...loads].join(
+    '; ',
+  );
 }
 
 export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
@@ -165,7 +168,8 @@ export function findingLines(w: Wording, goal: Goal, { tried, found, isOver }: B
       ),
     }),
   };
-  const promise = broken.length > 0 ? guaranteeLines(w, incident)[0] : goal !== 'outage' && says.allowed;
+  const promise =
+    broken.length > 0 ? guaranteeLines(w, incident)[0] : goal !== 'outage' && says.allowed;
   const lines = [
     faults.length === 0 ? says.noFault : says.faults({ n: faults.length, runs: tried }),
     ...faults.map(({ kind, target, from, to }) => {

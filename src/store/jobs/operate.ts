@@ -1,5 +1,6 @@
 /** The state of the Operate panel and its work in batch workers. Results outlast the panel; work stops with it. */
 import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
 import type { Alternative, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
@@ -29,7 +30,11 @@ export interface OperateState {
     readonly others: readonly Alternative[];
     readonly incidents: Incidents;
   } | null;
-  readonly battery: { readonly run: Run; readonly plan: BatteryPlan | null; readonly incidents: Incidents } | null;
+  readonly battery: {
+    readonly run: Run;
+    readonly plan: BatteryPlan | null;
+    readonly incidents: Incidents;
+  } | null;
   /** `goals` is in the order of `GOALS`. */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
@@ -37,9 +42,56 @@ export interface OperateState {
 /** The pause between two reports is at least `REST_MS`, and `REST_TIMES` as long as the last took, up to `REST_MAX_MS`. */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
-const WORKERS = { openWatcher, startTasks };
+/** Keeps `live` up to date with the run on screen. Returns a function that ends this, and calls `stop`. */
+function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
+  let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
+  let isBusy = false;
+  let isOpen = true;
+  let rest: ReturnType<typeof setTimeout> | undefined;
+  const askIfChanged = (): void => {
+    const { run, slice, replaying } = app.store.getState();
+    const { thresholds } = store.getState();
+    const isSame =
+      asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
+    if (isBusy || isSame || replaying !== null) return;
+    isBusy = true;
+    asked = { run, until: slice.time, thresholds, ms: performance.now() };
+    worker.ask({ kind: 'watch', run, until: slice.time, thresholds });
+  };
+  const hear = (incident: Incident): void => {
+    if (!isOpen) return;
+    store.setState({ live: { run: asked!.run, incident } });
+    const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
+    rest = setTimeout(
+      () => {
+        isBusy = false;
+        askIfChanged();
+      },
+      Math.max(REST_MS, pause),
+    );
+  };
+  store.setState({ live: null, failed: false });
+  const died = (): void => void (isOpen && store.setState({ failed: true }));
+  let worker: ReturnType<typeof openWatcher>;
+  try {
+    worker = openWatcher(hear, died);
+  } catch {
+    // The browser could not start a worker.
+    died();
+    return stop;
+  }
+  const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
+  askIfChanged();
+  return () => {
+    isOpen = false;
+    for (const unsubscribe of subscriptions) unsubscribe();
+    clearTimeout(rest);
+    worker.close();
+    stop();
+  };
+}
 
-export function createOperate(app: App, workers = WORKERS) {
+function createOperate(app: App) {
   const store = createStore<OperateState>(() => ({
     view: 'monitor',
     thresholds: THRESHOLDS,
@@ -77,10 +129,11 @@ export function createOperate(app: App, workers = WORKERS) {
     const others = alternativesTo(run, app.store.getState().scenario);
     const reruns = others.map((other) => ({ run: other.run, until: before.at }));
     const incidents: Incidents[number][] = others.map(() => undefined);
-    const show = () => store.setState({ advice: { run, before, others, incidents: [...incidents] } });
+    const show = () =>
+      store.setState({ advice: { run, before, others, incidents: [...incidents] } });
     show();
     work('advice', () =>
-      workers.startTasks('incident', reruns, (incident, at) => {
+      startTasks('incident', reruns, (incident, at) => {
         incidents[at] = incident;
         show();
       }),
@@ -93,14 +146,14 @@ export function createOperate(app: App, workers = WORKERS) {
     const incidents: Incidents[number][] = [];
     const show = () => store.setState({ battery: { run, plan, incidents: [...incidents] } });
     const measure = () =>
-      workers.startTasks('incident', plan!.cases, (incident, at) => {
+      startTasks('incident', plan!.cases, (incident, at) => {
         incidents[at] = incident;
         show();
       });
     show();
     work(
       'battery',
-      () => workers.startTasks('planBattery', [run], (planned) => void (plan = planned)),
+      () => startTasks('planBattery', [run], (planned) => void (plan = planned)),
       () => work('battery', measure),
     );
   }
@@ -112,53 +165,14 @@ export function createOperate(app: App, workers = WORKERS) {
     const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
     show();
     work('break', () =>
-      workers.startTasks('break', questions, (progress, at) => {
+      startTasks('break', questions, (progress, at) => {
         goals[at] = progress;
         show();
       }),
     );
   }
 
-  /** Keeps `live` up to date with the run on screen. Returns a function that ends this, and all other work. */
-  function follow(): () => void {
-    let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
-    let isBusy = false;
-    let isOpen = true;
-    let rest: ReturnType<typeof setTimeout> | undefined;
-    const askIfChanged = (): void => {
-      const { run, slice, replaying } = app.store.getState();
-      const { thresholds } = store.getState();
-      const isSame = asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
-      if (isBusy || isSame || replaying !== null) return;
-      isBusy = true;
-      asked = { run, until: slice.time, thresholds, ms: performance.now() };
-      worker.ask({ kind: 'watch', run, until: slice.time, thresholds });
-    };
-    const hear = (incident: Incident): void => {
-      if (!isOpen) return;
-      store.setState({ live: { run: asked!.run, incident } });
-      const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
-      rest = setTimeout(
-        () => {
-          isBusy = false;
-          askIfChanged();
-        },
-        Math.max(REST_MS, pause),
-      );
-    };
-    store.setState({ live: null, failed: false });
-    const worker = workers.openWatcher(hear, () => isOpen && store.setState({ failed: true }));
-    const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
-    askIfChanged();
-    return () => {
-      isOpen = false;
-      for (const unsubscribe of subscriptions) unsubscribe();
-      clearTimeout(rest);
-      worker.close();
-      stop();
-    };
-  }
-
+  const follow = (): (() => void) => followRun(app, store, stop);
   return { store, follow, advise, runBattery, searchForBreaks, stop };
 }
 
@@ -166,7 +180,7 @@ export type Operate = ReturnType<typeof createOperate>;
 
 const all = new WeakMap<App, Operate>();
 
-export function operateOf(app: App, workers = WORKERS): Operate {
-  if (!all.has(app)) all.set(app, createOperate(app, workers));
+export function operateOf(app: App): Operate {
+  if (!all.has(app)) all.set(app, createOperate(app));
   return all.get(app)!;
 }

@@ -11,7 +11,11 @@ export function rendered(node: ReportNode, heading = 'h2'): ReactNode {
   if (typeof node === 'string') return node;
   const { class: className, ...others } = node.attributes;
   const children = node.children.map((child) => rendered(child, heading));
-  return createElement(node.tag === 'h2' ? heading : node.tag, { className, ...others }, ...children);
+  return createElement(
+    node.tag === 'h2' ? heading : node.tag,
+    { className, ...others },
+    ...children,
+  );
 }
 
 /** While this is mounted, printing the page prints the report and nothing else. It does not show on screen. */

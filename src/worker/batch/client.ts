@@ -35,7 +35,8 @@ function open(hear: (message: never) => void, died: () => void) {
   worker.addEventListener('message', (event) => hear(event.data as never));
   worker.addEventListener('error', died);
   return {
-    ask: (question: ToTrial | ToExaminer | TaskQuestion | WatchQuestion) => worker.postMessage(question, []),
+    ask: (question: ToTrial | ToExaminer | TaskQuestion | WatchQuestion) =>
+      worker.postMessage(question, []),
     close: () => closeWorker(worker),
   };
 }

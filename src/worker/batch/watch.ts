@@ -13,7 +13,10 @@ export interface WatchQuestion extends TimedRun {
 function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
   const { length } = simulation.run.interventions;
   const added = run.interventions.slice(length);
-  const isSame = isSameRunPart(simulation.run, { ...run, interventions: run.interventions.slice(0, length) });
+  const isSame = isSameRunPart(simulation.run, {
+    ...run,
+    interventions: run.interventions.slice(0, length),
+  });
   return isSame && added.every(({ at }) => at > simulation.now) ? added : null;
 }
 

@@ -37,7 +37,9 @@ export function BatteryView(props: ViewProps) {
   const { w, operate, state } = props;
   const { battery: says, checklist } = w.says;
   const { battery } = state;
-  const isShown = useIsOnScreen(battery ? [battery.run, ...(battery.plan?.cases.map(({ run }) => run) ?? [])] : []);
+  const isShown = useIsOnScreen(
+    battery ? [battery.run, ...(battery.plan?.cases.map(({ run }) => run) ?? [])] : [],
+  );
   const plan = isShown ? battery!.plan : null;
   const all = plan ? batteryRunsOf(plan, battery!.incidents) : [];
   const isDone = plan?.cases.length === all.length;
@@ -45,7 +47,14 @@ export function BatteryView(props: ViewProps) {
   return (
     <>
       <p className="second">{says.lead}</p>
-      <JobButton {...props} job="battery" label={says.start} start={operate.runBattery} done={all.length} of={plan?.cases.length ?? 0} />
+      <JobButton
+        {...props}
+        job="battery"
+        label={says.start}
+        start={operate.runBattery}
+        done={all.length}
+        of={plan?.cases.length ?? 0}
+      />
       {plan &&
         testsOf(all).map(({ name, verdict, runs }) =>
           runs.length === 0 && !isDone ? null : (
@@ -60,9 +69,17 @@ export function BatteryView(props: ViewProps) {
                   return (
                     <li key={title}>
                       <span>
-                        {title} <small className={one.verdict === 'broken' ? 'bad' : undefined}>{text}</small>
+                        {title}{' '}
+                        <small className={one.verdict === 'broken' ? 'bad' : undefined}>
+                          {text}
+                        </small>
                       </span>
-                      <Open {...props} plan={plan} one={one} what={`${says.tests[name]}, ${title}`} />
+                      <Open
+                        {...props}
+                        plan={plan}
+                        one={one}
+                        what={`${says.tests[name]}, ${title}`}
+                      />
                     </li>
                   );
                 })}
@@ -73,7 +90,8 @@ export function BatteryView(props: ViewProps) {
       {plan && isDone && (
         <>
           <p className="second">
-            {says.legend} {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery!.run.seed })}
+            {says.legend}{' '}
+            {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery!.run.seed })}
           </p>
           <h3>{checklist.title}</h3>
           <output>{checklist.worst[worstAnswerOf(answers)]}</output>
@@ -82,10 +100,12 @@ export function BatteryView(props: ViewProps) {
             {answers.map((one) => (
               <li key={one.name}>
                 <span>
-                  <Mark of={one.answer} text={checklist.answers[one.answer]} /> {checklist.questions[one.name]}{' '}
-                  <small>{answerText(w, one, plan, all)}</small>
+                  <Mark of={one.answer} text={checklist.answers[one.answer]} />{' '}
+                  {checklist.questions[one.name]} <small>{answerText(w, one, plan, all)}</small>
                 </span>
-                {one.run && <Open {...props} plan={plan} one={one.run} what={checklist.questions[one.name]} />}
+                {one.run && (
+                  <Open {...props} plan={plan} one={one.run} what={checklist.questions[one.name]} />
+                )}
               </li>
             ))}
           </ul>

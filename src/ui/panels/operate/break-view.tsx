@@ -16,7 +16,14 @@ export function BreakView(props: ViewProps) {
   return (
     <>
       <p className="second">{says.lead}</p>
-      <JobButton {...props} job="break" label={says.start} start={operate.searchForBreaks} done={done} of={goals.length * BREAK_RUNS} />
+      <JobButton
+        {...props}
+        job="break"
+        label={says.start}
+        start={operate.searchForBreaks}
+        done={done}
+        of={goals.length * BREAK_RUNS}
+      />
       {goals.map((progress, at) => {
         const goal = GOALS[at]!;
         const { found, isOver } = progress;
@@ -24,7 +31,8 @@ export function BreakView(props: ViewProps) {
         return (
           <section key={goal}>
             <h3>
-              {says.goals[goal]} {goal === 'outage' && <small>({says.outageMeans({ time: duration(OUTAGE) })})</small>}
+              {says.goals[goal]}{' '}
+              {goal === 'outage' && <small>({says.outageMeans({ time: duration(OUTAGE) })})</small>}
             </h3>
             {/* Only the result is announced, not every run. */}
             {!isOver && <p>{headline}</p>}
@@ -36,7 +44,13 @@ export function BreakView(props: ViewProps) {
                     <li key={line}>{line}</li>
                   ))}
                 </ul>
-                <OpenButton w={w} what={says.goals[goal]} run={found.run} at={found.moment} onOpen={() => openPanel(null)} />
+                <OpenButton
+                  w={w}
+                  what={says.goals[goal]}
+                  run={found.run}
+                  at={found.moment}
+                  onOpen={() => openPanel(null)}
+                />
               </>
             )}
           </section>

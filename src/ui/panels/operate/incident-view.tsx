@@ -2,7 +2,13 @@ import { useMemo } from 'react';
 import { adviceOf } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { causesOf, impactOf, incidentReport, summaryOf, timelineOf } from '../../../report/operate/incident-report.ts';
+import {
+  causesOf,
+  impactOf,
+  incidentReport,
+  summaryOf,
+  timelineOf,
+} from '../../../report/operate/incident-report.ts';
 import { adviceText } from '../../../report/operate/wording.ts';
 import { linkTo } from '../../../store/jobs/operate.ts';
 import { useApp, useShell } from '../../base/context.ts';
@@ -19,12 +25,16 @@ export function IncidentView(props: ViewProps) {
   const scenario = useApp((now) => now.scenario.name);
   const { name: setup } = useRunName();
   const { url } = usePageAddress();
-  const fragment = useMemo(() => live && linkTo({ run: live.run, until: live.incident.at }), [live]);
-  if (!live) return <p>{w.says.measuring}</p>;
+  const fragment = useMemo(
+    () => live && linkTo({ run: live.run, until: live.incident.at }),
+    [live],
+  );
+  if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
   // Advice is about one run, and about no later moment than the one on screen.
-  const reruns = state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
+  const reruns =
+    state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;
   const advice =
     reruns && done === reruns.others.length
@@ -60,7 +70,14 @@ export function IncidentView(props: ViewProps) {
           {rendered(impactOf(w, incident), 'h3')}
           <h3>{says.title}</h3>
           <p className="second">{says.lead}</p>
-          <JobButton {...props} job="advice" label={says.find} start={operate.advise} done={done} of={reruns?.others.length ?? 0} />
+          <JobButton
+            {...props}
+            job="advice"
+            label={says.find}
+            start={operate.advise}
+            done={done}
+            of={reruns?.others.length ?? 0}
+          />
           {advice && (
             <ul className="plain-list operate-results">
               {advice.list.map((one) => {
@@ -78,7 +95,9 @@ export function IncidentView(props: ViewProps) {
           )}
           <output className="second">
             {advice &&
-              (advice.list.length > 0 ? says.asOf({ at: moment(advice.before.at) }) : says.none({ n: advice.reruns }))}
+              (advice.list.length > 0
+                ? says.asOf({ at: moment(advice.before.at) })
+                : says.none({ n: advice.reruns }))}
           </output>
         </>
       )}

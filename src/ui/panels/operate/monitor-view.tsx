@@ -21,7 +21,7 @@ export function MonitorView(props: ViewProps) {
   const { w, operate, state } = props;
   const { monitor: says, alerts: names } = w.says;
   const { thresholds, live } = state;
-  if (!live) return <p>{w.says.measuring}</p>;
+  if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { incident } = live;
   const threshold = (name: keyof typeof thresholds, label: string) => (
     <NumberField
@@ -34,7 +34,9 @@ export function MonitorView(props: ViewProps) {
   );
   return (
     <>
-      <p className="second">{incident.requests > 0 ? says.lead : `${says.lead} ${w.says.report.noRequests}`}</p>
+      <p className="second">
+        {incident.requests > 0 ? says.lead : `${says.lead} ${w.says.report.noRequests}`}
+      </p>
       <table>
         <thead>
           <tr>
@@ -75,7 +77,9 @@ function statusOf({ says: { monitor: says } }: Wording, alerts: readonly Alert[]
   if (!last) return says.quiet;
   const [at, untrue] = [moment(last.raised), alerts.filter(({ isTrue }) => !isTrue).length];
   return [
-    last.cleared === null ? says.raisedSince({ at }) : says.cleared({ from: at, to: moment(last.cleared) }),
+    last.cleared === null
+      ? says.raisedSince({ at })
+      : says.cleared({ from: at, to: moment(last.cleared) }),
     ...(alerts.length > 1 ? [says.times({ n: alerts.length })] : []),
     ...(untrue > 0 ? [says.falseAlarms({ n: untrue })] : []),
   ].join('; ');
@@ -93,10 +97,14 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
         return (
           <li key={at}>
             {suspicionText(w, one)}{' '}
-            <small>{until === null ? says.since({ at: from }) : report.span({ from, to: moment(until) })}</small>
+            <small>
+              {until === null ? says.since({ at: from }) : report.span({ from, to: moment(until) })}
+            </small>
             {state.showsTruth && (
               <small className="operate-truth">
-                {faultSince === null ? says.wrong : says.right({ fault: moment(faultSince), noticed: from })}
+                {faultSince === null
+                  ? says.wrong
+                  : says.right({ fault: moment(faultSince), noticed: from })}
               </small>
             )}
           </li>
@@ -133,13 +141,17 @@ const PRESETS = Object.keys(TARGETS) as TargetPreset[];
 
 export function TargetPresets({ w, operate, state }: ViewProps) {
   const { kpis: says } = w.says;
-  const preset = PRESETS.find((id) => KPI_NAMES.every((name) => TARGETS[id][name] === state.targets[name]));
+  const preset = PRESETS.find((id) =>
+    KPI_NAMES.every((name) => TARGETS[id][name] === state.targets[name]),
+  );
   return (
     <label className="field">
       {says.preset}
       <select
         value={preset ?? 'own'}
-        onChange={({ target }) => operate.store.setState({ targets: TARGETS[target.value as TargetPreset] })}
+        onChange={({ target }) =>
+          operate.store.setState({ targets: TARGETS[target.value as TargetPreset] })
+        }
       >
         {[...PRESETS, ...(preset ? [] : (['own'] as const))].map((id) => (
           <option key={id} value={id} disabled={id === 'own'}>
@@ -179,7 +191,9 @@ function Kpis(props: ViewProps & { readonly incident: Incident }) {
                   label={`${says.heads[2]}: ${says.names[name]}`}
                   unit={KPIS[name]}
                   value={targets[name]}
-                  onChange={(value) => operate.store.setState({ targets: { ...targets, [name]: value } })}
+                  onChange={(value) =>
+                    operate.store.setState({ targets: { ...targets, [name]: value } })
+                  }
                 />
               </td>
             </tr>

@@ -19,7 +19,12 @@ import '../../base/panel/inside.css';
 import '../grid/grid.css';
 import './operate.css';
 
-const VIEWS = { monitor: MonitorView, incident: IncidentView, battery: BatteryView, break: BreakView };
+const VIEWS = {
+  monitor: MonitorView,
+  incident: IncidentView,
+  battery: BatteryView,
+  break: BreakView,
+};
 
 function useWording(says: OperateMessages): Wording {
   const { words, system } = useShell();

@@ -13,7 +13,9 @@ export interface ViewProps {
 
 /** True if both runs are of one system under the same settings, whatever their seeds and interventions. */
 export const isSameSystem = (a: Run, b: Run): boolean =>
-  a.mode === b.mode && isSameRunPart(a.settings, b.settings) && (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
+  a.mode === b.mode &&
+  isSameRunPart(a.settings, b.settings) &&
+  (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /** Results stay on show while the run on screen is the one that was tested, or one of those that the test made. */
 export const useIsOnScreen = (runs: readonly Run[]): boolean => {
@@ -43,18 +45,24 @@ export function OpenButton(props: {
 }
 
 /** One button both starts and stops, so that it keeps the focus. */
-export function JobButton(props: ViewProps & {
-  readonly job: OperateState['running'];
-  readonly label: string;
-  readonly start: () => void;
-  readonly done: number;
-  readonly of: number;
-}) {
+export function JobButton(
+  props: ViewProps & {
+    readonly job: OperateState['running'];
+    readonly label: string;
+    readonly start: () => void;
+    readonly done: number;
+    readonly of: number;
+  },
+) {
   const { w, operate, state, done, of } = props;
   const isRunning = state.running === props.job;
   return (
     <div className="grid-progress">
-      <button type="button" className="button quiet" onClick={isRunning ? operate.stop : props.start}>
+      <button
+        type="button"
+        className="button quiet"
+        onClick={isRunning ? operate.stop : props.start}
+      >
         {isRunning ? w.says.stop : props.label}
       </button>
       {(isRunning || done < of) && (

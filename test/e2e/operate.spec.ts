@@ -1,0 +1,87 @@
+import type { Page } from '@playwright/test';
+import type { Intervention } from '../../src/engine/index.ts';
+import { incidentIn } from '../../src/engine/internal.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { en as says } from '../../src/i18n/operate/en.ts';
+import { ISLAND_CITY, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const SLOW = { timeout: 90_000 };
+const press = (page: Page, name: string): Promise<void> =>
+  on.panel({ page }).getByRole('button', { name, exact: true }).click();
+
+async function openOperate(page: Page, view?: keyof typeof says.views): Promise<void> {
+  await on.openMenu({ page });
+  await on.rowOf({ page }, says.title).click();
+  if (view) await press(page, says.views[view]);
+}
+
+test('Operate shows the alerts of a partition, and prints its incident report with advice', async ({
+  page,
+}) => {
+  const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
+  const run = runOf('cp', { interventions: [cut], settings: [{ path: 'crowd.size', value: 10 }] });
+  const { wrong: n, requests: of } = incidentIn({ run, until: 7_000_000 })!;
+  await openRun(page, run, 7_000_000);
+  await injectAxe(page);
+  await openOperate(page);
+  const panel = on.panel({ page });
+  const errors = panel.getByRole('row', { name: says.alerts.errors });
+  await expect(errors).toContainText('raised at 3.');
+  await errors.getByRole('textbox').fill('90,5 %');
+  await expect(errors).toContainText(says.monitor.quiet);
+  await errors.getByRole('textbox').fill('many');
+  await expect(errors).toContainText(says.numberUpTo({ most: 100 }));
+  await expect(panel).not.toContainText('True: fault at 3.0');
+  await panel.getByLabel(says.monitor.truth).check();
+  await expect(panel).toContainText('True: fault at 3.0');
+  expect(await axeViolations(page)).toEqual([]);
+
+  await press(page, says.views.incident);
+  await expect(panel).toContainText(says.report.wrong({ n, of }));
+  await press(page, says.advice.find);
+  const advice = `AP: ${says.advice.unanswered({ from: n, to: 0 })}`;
+  await expect(panel).toContainText(advice, SLOW);
+  expect(await axeViolations(page)).toEqual([]);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('article')).toContainText(advice);
+  await expect(panel).toBeHidden();
+});
+
+test('a broken test of the battery opens its run @prove', async ({ page }) => {
+  const settings = [{ path: 'strategy', value: 'hasty' }];
+  await openRun(
+    page,
+    runOf('cp', { scenario: 'upi', seed: 1, settings, interventions: [] }),
+    2_000_000,
+  );
+  await injectAxe(page);
+  await openOperate(page, 'battery');
+  await press(page, says.battery.start);
+  const panel = on.panel({ page });
+  await expect(panel).toContainText(says.checklist.worst.no, SLOW);
+  expect(await axeViolations(page)).toEqual([]);
+  const broken = says.report.broken({ names: says.guarantees['money-conserved'] });
+  await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').click();
+  await expect(panel.locator('.lead')).toContainText(broken, SLOW);
+  await press(page, says.views.battery);
+  await expect(panel).toContainText(says.checklist.worst.no);
+});
+
+test('Break my system opens two payments that race under QUORUM @prove', async ({ page }) => {
+  await openRun(page, runOf('tunable', { interventions: [] }), 2_000_000);
+  await openOperate(page, 'break');
+  await press(page, says.break.start);
+  const panel = on.panel({ page });
+  await expect(panel).toContainText(says.break.race({ who: 'Asha and Ravi' }), SLOW);
+  await press(page, `${says.open}: ${says.break.goals.violation}`);
+  await expect(panel).toBeHidden();
+  await expect(on.button({ page }, words.bar.play)).toBeVisible();
+  const { run, playhead } = (await readShareLink(page)).link;
+  expect(run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'invoke']);
+  expect(replayed(run, playhead).measures().violations).toMatchObject([{ kind: 'fork' }]);
+});
