@@ -7,7 +7,8 @@ import type { AlertName, Incident, Thresholds } from '../../src/engine/internal.
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf } from '../engine/runs.ts';
 
-const RUNS = process.env['PROVE'] ? 100 : 8;
+/** The few everyday seeds include a false alarm. */
+const [FIRST, RUNS] = process.env['PROVE'] ? [1, 100] : [14, 5];
 const UNTIL = 45 * SECOND;
 
 type Span = [raised: number, cleared: number | null];
@@ -83,7 +84,7 @@ test(
   { timeout: 600_000 },
   () => {
     const seen = { alerts: 0, suspicions: 0, falseAlarms: 0 };
-    for (let seed = 1; seed <= RUNS; seed++) {
+    for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
       const run = drawRun(seed, DEFAULT_PROFILE);
       const edited = {
         ...THRESHOLDS,

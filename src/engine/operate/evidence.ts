@@ -20,13 +20,13 @@ export interface RequestEvidence {
 }
 
 export class Evidence implements Observer {
-  private readonly truth: Connectivity;
+  private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /** By service and mishap: its times, ascending. Heartbeats and batched entries serve no single request. */
   private readonly times = new Map<string, Micros[]>();
 
-  constructor(truth: Connectivity) {
-    this.truth = truth;
+  constructor(connectivity: Connectivity) {
+    this.connectivity = connectivity;
   }
 
   clone(): never {
@@ -64,7 +64,8 @@ export class Evidence implements Observer {
   died(flight: Flight): void {
     const { from, to, death } = flight;
     const { why, at } = death!;
-    const isConnected = from < 0 || to < 0 || this.truth.reaches(this.truth.current, from, to);
+    const isConnected =
+      from < 0 || to < 0 || this.connectivity.reaches(this.connectivity.current, from, to);
     if (why === 'loss' || why === 'resent') this.record(at, flight, 'lost');
     else if (why === 'overload') this.record(at, flight, 'full');
     else this.record(at, flight, why === 'cut' && isConnected ? 'rerouted' : 'misdirected');

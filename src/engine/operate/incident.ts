@@ -118,9 +118,9 @@ function eventsOf(watch: Watch, alerts: readonly Alert[], window: Micros): Incid
   });
 }
 
-function suspicionsOf({ simulation, suspicions, truth }: Watch): HostSuspicion[] {
+function suspicionsOf({ simulation, suspicions, connectivity }: Watch): HostSuspicion[] {
   const hostOf = (slot: number): string =>
-    simulation.scenario.hosts[truth.world.slots[slot]!.host]!.id;
+    simulation.scenario.hosts[connectivity.world.slots[slot]!.host]!.id;
   const groups = new Map<string, HostSuspicion>();
   const rounded = (time: Micros | null) => time && Math.round(time / 100_000);
   for (const { by: slot, of, since, until, faultSince } of suspicions.all) {

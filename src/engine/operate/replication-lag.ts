@@ -59,9 +59,12 @@ export class ReplicationLag {
       for (const replica of running) {
         const { slot, protocol, id } = replica;
         const before = this.targets.get(slot);
-        const list = before?.protocol === protocol.name ? before.list : [];
-        list.push({ since: now, isReached });
-        while (list[0]?.isReached(replica)) list.shift();
+        const all = [
+          ...(before?.protocol === protocol.name ? before.list : []),
+          { since: now, isReached },
+        ];
+        const first = all.findIndex((target) => !target.isReached(replica));
+        const list = first < 0 ? [] : all.slice(first);
         this.targets.set(slot, { protocol: protocol.name, list });
         if (hinted.has(id)) hintedSince.set(slot, this.hintedSince.get(slot) ?? now);
         oldest = Math.min(oldest, list[0]?.since ?? now, hintedSince.get(slot) ?? now);

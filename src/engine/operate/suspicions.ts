@@ -25,16 +25,16 @@ interface Note {
 export class Suspicions implements Observer {
   readonly all: Suspicion[] = [];
   private readonly open: Suspicion[][];
-  private readonly truth: Connectivity;
+  private readonly connectivity: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
   /** By replica: the leader that it has dropped because of a message, until it hears a leader again. */
   private readonly dropped = new Map<Slot, Slot>();
   private latest: Flight | null = null;
 
-  constructor(truth: Connectivity, replicas: () => readonly ReplicaView[]) {
-    this.truth = truth;
+  constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
+    this.connectivity = connectivity;
     this.replicas = replicas;
-    this.open = truth.world.slots.map(() => []);
+    this.open = connectivity.world.slots.map(() => []);
   }
 
   clone(): never {
@@ -67,23 +67,25 @@ export class Suspicions implements Observer {
   }
 
   switched(now: Micros, service: number, protocol: object | null): void {
-    if (protocol) for (const slot of this.truth.world.services[service]!.slots) this.end(now, slot);
+    if (protocol)
+      for (const slot of this.connectivity.world.services[service]!.slots) this.end(now, slot);
   }
 
   private peer(slot: Slot, replica: number): Slot {
-    const { services, slots } = this.truth.world;
+    const { services, slots } = this.connectivity.world;
     return services[slots[slot]!.service]!.slots[replica]!;
   }
 
   private begin(since: Micros, by: Slot, of: Slot | null, ofLeadership: boolean): void {
-    const { truth } = this;
-    const peers = truth.world.services[truth.world.slots[by]!.service]!.slots;
+    const { connectivity } = this;
+    const peers = connectivity.world.services[connectivity.world.slots[by]!.service]!.slots;
     // A leader that has lost its majority is rightly given up, even by those who can reach it.
     const isDeposed = (epoch: Epoch, leader: Slot): boolean =>
-      !epoch.leaders.includes(leader) && peers.some((peer) => !truth.reaches(epoch, leader, peer));
-    const faultSince = truth.since(
+      !epoch.leaders.includes(leader) &&
+      peers.some((peer) => !connectivity.reaches(epoch, leader, peer));
+    const faultSince = connectivity.since(
       (epoch) =>
-        (of !== null && !truth.reaches(epoch, by, of)) ||
+        (of !== null && !connectivity.reaches(epoch, by, of)) ||
         (ofLeadership && isDeposed(epoch, of ?? by)),
     );
     const suspicion = { by, of, since, until: null, faultSince, ofLeadership };

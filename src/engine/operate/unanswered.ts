@@ -11,7 +11,7 @@ import { TICK } from './targets.ts';
 
 interface Watched {
   readonly simulation: Simulation;
-  readonly truth: Connectivity;
+  readonly connectivity: Connectivity;
   readonly evidence: Evidence;
   readonly suspicions: Suspicions;
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
@@ -21,23 +21,24 @@ interface Watched {
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
-function slotOf({ truth }: Watched, { service, replica }: OperationRecord): Slot {
-  return truth.world.services.find(({ name }) => name === service)!.slots[replica]!;
+function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord): Slot {
+  return connectivity.world.services.find(({ name }) => name === service)!.slots[replica]!;
 }
 
 /** What the replica lacks in this epoch to serve a read or a write of the key; null if nothing. */
 function lackOf(
-  { simulation, truth }: Watched,
+  { simulation, connectivity }: Watched,
   epoch: Epoch,
   slot: Slot,
   key: Key,
   isRead: boolean,
 ): Reason | null {
-  const { name, slots } = truth.world.services[truth.world.slots[slot]!.service]!;
-  const reached = slots.filter((other) => truth.reaches(epoch, slot, other));
+  const { name, slots } = connectivity.world.services[connectivity.world.slots[slot]!.service]!;
+  const reached = slots.filter((other) => connectivity.reaches(epoch, slot, other));
   const leaders = epoch.leaders.filter((leader) => slots.includes(leader));
   if (leaders.some((leader) => reached.includes(leader))) return null;
-  const idOf = (one: Slot): string => simulation.scenario.hosts[truth.world.slots[one]!.host]!.id;
+  const idOf = (one: Slot): string =>
+    simulation.scenario.hosts[connectivity.world.slots[one]!.host]!.id;
   const hosts = reached.map(idOf);
   const declared = simulation.powers(name, key, hosts)?.[reached.indexOf(slot)];
   if (declared) return declared.read && (isRead || declared.write) ? null : 'no-quorum';
@@ -49,11 +50,11 @@ function lackOf(
 
 /** The reasons that depend on who could reach whom while the client waited; null if all was within reach. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): Reason | null {
-  const { truth, evidence } = watched;
-  const { services, slots } = truth.world;
+  const { connectivity, evidence } = watched;
+  const { services, slots } = connectivity.world;
   const { op, reply, place } = record;
   const slot = slotOf(watched, record);
-  const epochs = truth.during(record.invokedAt, record.finishedAt);
+  const epochs = connectivity.during(record.invokedAt, record.finishedAt);
   if (epochs.some(({ live }) => !live[slot])) return 'replica-down';
   if (epochs.some(({ components }) => components[place] !== components[slots[slot]!.site]))
     return 'replica-unreachable';
@@ -63,17 +64,17 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Reason
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
     // A replica may ask for more than its mode does, as when a policy has raised the level.
-    const reached = peersOf(slot).filter((peer) => truth.reaches(epoch, slot, peer));
+    const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
-      truth.reaches(epoch, from, to) && !lackOf(watched, epoch, to, op.key, false);
+      connectivity.reaches(epoch, from, to) && !lackOf(watched, epoch, to, op.key, false);
     const isCutOff = ([from, to]: (typeof calls)[number]): boolean =>
       epoch.live[from]! && !peersOf(to).some((peer) => serves(from, peer));
     if (calls.some(isCutOff)) return 'service-unreachable';
   }
   if (record.why === 'timed-out' && mishaps.has('lost')) return 'messages-lost';
   const isPartitioned = (epoch: Epoch): boolean =>
-    slots.some((_, other) => !truth.reaches(epoch, slot, other));
+    slots.some((_, other) => !connectivity.reaches(epoch, slot, other));
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }
 
@@ -84,7 +85,7 @@ const AFTER_LOSS = 2_000_000;
 
 /** The reason for a request whose replica could reach all that it needed. Later events may supply the evidence. */
 export function whyWithinReach(watched: Watched, record: OperationRecord): Reason {
-  const { simulation, truth, evidence, suspicions } = watched;
+  const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
   const { mishaps, calls, activeUntil } = evidence.of(record.id);
   if (why === 'overload' || mishaps.has('full')) return 'queue-full';
@@ -92,13 +93,13 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
   if (isLimit(record)) return 'limit';
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
-  const services = [...new Set(involved.map((one) => truth.world.slots[one]!.service))];
+  const services = [...new Set(involved.map((one) => connectivity.world.slots[one]!.service))];
   const befell = (mishap: Mishap, since = from): boolean =>
     services.some((service) => evidence.befell(service, mishap, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
-  const epochs = truth.during(from, to);
+  const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
-    const { slots } = truth.world.services[service]!;
+    const { slots } = connectivity.world.services[service]!;
     const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
     return elects && epochs.some(({ leaders }) => !leaders.some((one) => slots.includes(one)));
   };
@@ -106,7 +107,7 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
     services.some((service) => backlog[service]! > QUEUE_SHARE * (to - from));
   const isElecting = services.some(isLeaderless);
   const isWhole = epochs.every((epoch) =>
-    epoch.live.every((_, peer) => truth.reaches(epoch, slot, peer)),
+    epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
   // Dropped heartbeats cause suspicions and elections too, unless a crash or a partition explains those.
   const dropped = (mishap: Mishap): boolean =>
@@ -121,7 +122,7 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Reaso
       by === slot &&
       since <= to &&
       (until ?? Infinity) >= from &&
-      (of === null || epochs.some((epoch) => truth.reaches(epoch, by, of))),
+      (of === null || epochs.some((epoch) => connectivity.reaches(epoch, by, of))),
   );
   if (suspectsWrongly) return 'false-suspicion';
   if (why === 'no-leader' || why === 'stepped-down') return 'election';

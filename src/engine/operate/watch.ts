@@ -31,7 +31,7 @@ export class Watch {
   readonly ticks: Tick[] = [{ lag: 0, backlog: [], isSlowed: false }];
   /** The unanswered requests whose replica could not reach something that it needed. */
   readonly outOfReach = new Map<OperationId, Reason>();
-  truth!: Connectivity;
+  connectivity!: Connectivity;
   suspicions!: Suspicions;
   evidence!: Evidence;
   leadership!: LeadershipMeter;
@@ -46,13 +46,13 @@ export class Watch {
       chronicle: false,
       ...(end !== undefined && { end }),
       observers: (replicas, { scenario, world }) => {
-        this.truth = new Connectivity(world, replicas);
-        this.suspicions = new Suspicions(this.truth, replicas);
-        this.evidence = new Evidence(this.truth);
+        this.connectivity = new Connectivity(world, replicas);
+        this.suspicions = new Suspicions(this.connectivity, replicas);
+        this.evidence = new Evidence(this.connectivity);
         this.leadership = new LeadershipMeter(world, replicas);
         this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
-        const { truth, suspicions, evidence, leadership, audit } = this;
-        return [truth, suspicions, evidence, leadership, ...(audit ? [audit] : [])];
+        const { connectivity, suspicions, evidence, leadership, audit } = this;
+        return [connectivity, suspicions, evidence, leadership, ...(audit ? [audit] : [])];
       },
     });
   }
@@ -84,7 +84,9 @@ export class Watch {
 
   private sample(now: Micros): Tick {
     const { scenario, replicas, queues, faults } = this.simulation;
-    const services = this.truth.world.services.map(({ slots }) => slots.map((at) => replicas[at]!));
+    const services = this.connectivity.world.services.map(({ slots }) =>
+      slots.map((at) => replicas[at]!),
+    );
     const backlog = Object.values(scenario.services).map(({ serviceMicros = 0 }, service) =>
       Math.max(
         ...services[service]!.map(

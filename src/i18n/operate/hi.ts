@@ -202,7 +202,7 @@ export const hi: OperateMessages = {
     legend:
       'निभी: हर जवाब consistent था। वादा नहीं था: कुछ जवाब consistent नहीं थे, और इस mode में ऐसा हो सकता है। टूटी: कोई गारंटी टूट गई।',
     untested: 'इस सिस्टम में ऐसी गड़बड़ी हो नहीं सकती, या कोई रिक्वेस्ट नहीं आई।',
-    progress: (p) => `${count(p.of)} में से ${count(p.n)} रन`,
+    progress: (p) => `${count(p.of)} में से ${count(p.n)} बार चलाया`,
   },
   checklist: {
     title: 'प्रोडक्शन के लिए तैयार?',
@@ -252,12 +252,13 @@ export const hi: OperateMessages = {
     start: 'मेरा सिस्टम तोड़िए',
     goals: { violation: 'Violation', 'lost-write': 'खोया हुआ write', outage: 'Outage' },
     outageMeans: (p) => `केबल कटने से किसी क्लाइंट को ${p.time} तक जवाब न मिले`,
-    none: (p) => `${count(p.n)} रन में एक बार भी नहीं हुआ। यह अच्छा संकेत है, प्रमाण नहीं।`,
-    searching: (p) => `अब तक के ${count(p.n)} रन में नहीं हुआ।`,
+    none: (p) => `${count(p.n)} बार चलाया, एक बार भी नहीं हुआ। यह अच्छा संकेत है, प्रमाण नहीं।`,
+    searching: (p) => `अब तक ${count(p.n)} बार चलाया, नहीं हुआ।`,
     noFault: 'इसके लिए कोई गड़बड़ी नहीं चाहिए: कुछ भी कटा नहीं है।',
-    faults: (p) => `बस ${count(p.n)} गड़बड़ी से हो जाता है; ${count(p.runs)} रन में इससे कम में नहीं हुआ।`,
+    faults: (p) =>
+      `बस ${count(p.n)} गड़बड़ी से हो जाता है; ${count(p.runs)} बार चलाने पर भी इससे कम में नहीं हुआ।`,
     deaf: 'किसी को सुन नहीं पाता',
-    race: (p) => `${p.who} एक ही समय पर, एक ही वर्ज़न से write करते हैं।`,
+    race: (p) => `${p.who} ने एक ही समय पर, एक ही वर्ज़न से write किया।`,
     disagree: (p) => `${p.who} को मिले जवाब किसी एक क्रम से मेल नहीं खाते।`,
     silenced: (p) => `यहाँ जवाब नहीं मिलता: ${p.where}।`,
     lost: (p) => `${p.who} का पक्का हो चुका write खो जाता है।`,
