@@ -204,7 +204,7 @@ export const hiLatn: OperateMessages = {
     legend:
       'Nibhi: har jawab consistent tha. Vaada nahi tha: koi jawab inconsistent tha, aur is mode mein aisa ho sakta hai. Tooti: koi guarantee toot gayi.',
     untested: 'Is system mein aisa failure ho nahi sakta, ya koi request nahi aayi.',
-    progress: (p) => `${count(p.of)} mein se ${count(p.n)} run`,
+    progress: (p) => `${count(p.of)} mein se ${count(p.n)} baar chalaya`,
   },
   checklist: {
     title: 'Production ke liye taiyaar?',
@@ -254,11 +254,12 @@ export const hiLatn: OperateMessages = {
     start: 'Mera system todiye',
     goals: { violation: 'Violation', 'lost-write': 'Khoya hua write', outage: 'Outage' },
     outageMeans: (p) => `cables katne se kisi client ko ${p.time} tak jawab na mile`,
-    none: (p) => `${count(p.n)} runs mein ek baar bhi nahi hua. Yeh achha sanket hai, proof nahi.`,
-    searching: (p) => `Ab tak ke ${count(p.n)} runs mein nahi hua.`,
+    none: (p) =>
+      `${count(p.n)} baar chalaya, ek baar bhi nahi hua. Yeh achha sanket hai, proof nahi.`,
+    searching: (p) => `Ab tak ${count(p.n)} baar chalaya, nahi hua.`,
     noFault: 'Iske liye koi fault nahi chahiye: kuch bhi kata nahi hai.',
     faults: (p) =>
-      `Bas ${count(p.n)} fault se ho jaata hai; ${count(p.runs)} runs mein isse kam mein nahi hua.`,
+      `Bas ${count(p.n)} fault se ho jaata hai; ${count(p.runs)} baar chalane par bhi isse kam mein nahi hua.`,
     deaf: 'Kisi ko sun nahi paata',
     race: (p) => `${p.who} ne ek hi time par, ek hi version se write kiya.`,
     disagree: (p) => `${p.who} ko mile jawab kisi ek kram se mel nahi khaate.`,
