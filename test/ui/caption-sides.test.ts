@@ -11,6 +11,7 @@ import { liveText } from '../../src/ui/page/live/live.tsx';
 import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
 import { citySigns } from '../../src/ui/map/city-signs.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
+import { stableMapSummary } from '../../src/ui/page/map/stable-summary.ts';
 import { atlasOf } from '../../src/ui/map/scenario-atlas.ts';
 import { joinedChips, unreachable } from '../../src/ui/map/map-selectors.ts';
 import { insidePolygon } from '../../src/render/geometry.ts';
@@ -148,6 +149,21 @@ test('a second host at a site is labelled with its own id', () => {
   const { state } = pageOf({ ...mumbai, hosts }, []);
   const names = mapModel(en, state, [], false).signs.map(({ name }) => name);
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
+});
+
+test('a host that no service uses is labelled as having no replica', () => {
+  const hosts = [...mumbai.hosts, { id: 'spare', site: 'andheri' }];
+  const { state } = pageOf({ ...mumbai, hosts }, []);
+  const values = mapModel(en, state, [], false).signs.map(({ value }) => value);
+  expect(values.slice(-2)).toEqual(['₹600', 'no replica']);
+});
+
+test('the map is redrawn when only a replica’s role or lag has changed', () => {
+  const { slice } = pageOf(mumbai, []).state;
+  const stable = stableMapSummary();
+  stable({ ...slice, replication: { bkc: { role: 'primary', primaries: 2 } } });
+  const after = { ...slice, replication: { bkc: { role: 'primary', primaries: 1 } } } as const;
+  expect(stable(after)).toBe(after);
 });
 
 test('the caption reports an isolated site without replicas although all replicas are connected', () => {

@@ -125,7 +125,11 @@ function signs(
   return scenario.hosts.map((host) => {
     const slot = slots[settings.hosts.indexOf(host.id)] ?? -1;
     const replica = replicas[slot];
-    const money = replica ? replica.value : initial;
+    const isUnused = Object.values(scenario.services).every(
+      ({ hosts }) => !hosts.includes(host.id),
+    );
+    const atStart = isUnused ? null : initial;
+    const money = replica ? replica.value : atStart;
     const isKeeper = slice.keepers.includes(host.id);
     const { [host.id]: km } = far;
     const away = km === undefined ? '' : ` · ${kilometres(km)}`;

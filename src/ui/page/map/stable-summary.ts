@@ -11,6 +11,7 @@ const mapKeyOf = ({
   signs,
   looks,
   serviceSigns,
+  replication,
 }: RunSummary): string =>
   JSON.stringify([
     cuts,
@@ -22,6 +23,7 @@ const mapKeyOf = ({
     signs,
     looks,
     serviceSigns,
+    replication,
   ]);
 
 /** Returns a memoising function that keeps returning the same summary until a part shown on the map changes. */
