@@ -1,13 +1,5 @@
 import { parseArgs } from 'node:util';
-import {
-  DEFAULT_PROFILE,
-  BUGS,
-  MODES,
-  SWARM_PROPERTIES,
-  modesOf,
-  modePreset,
-  withoutBug,
-} from '../engine/index.ts';
+import { DEFAULT_PROFILE, BUGS, SWARM_PROPERTIES, modesOf, withoutBug } from '../engine/index.ts';
 import { SERIAL_PROFILE } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -20,7 +12,7 @@ import { NPM_RUN, UsageError } from './usage.ts';
 import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const swarmUsage = (invocation: CommandPrefix): string =>
-  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--serial] [--bug NAME] ` +
+  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo|nakamoto|tendermint] [--serial] [--bug NAME] ` +
   `[--sound] [--all] [--table] [--list-bugs] [--list-promises] [${breakUsage}] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 1000;
@@ -38,7 +30,7 @@ const DRAWING = [
   'list-bugs',
   'list-promises',
 ];
-const PROTOCOLS = [...new Set(MODES.map((mode) => modePreset(mode).protocol))];
+const PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
 
 export async function swarm(
   argv: readonly string[],
@@ -159,7 +151,7 @@ function listed(items: readonly Listed[], json: boolean): string {
   if (json) return `${JSON.stringify(items)}\n`;
   const width = Math.max(...items.map(({ name }) => name.length));
   return items
-    .map(({ name, protocol, text }) => `${name.padEnd(width)}  ${protocol.padEnd(6)}  ${text}\n`)
+    .map(({ name, protocol, text }) => `${name.padEnd(width)}  ${protocol.padEnd(10)}  ${text}\n`)
     .join('');
 }
 

@@ -276,8 +276,11 @@ export type Input<T extends ProtocolTypes> =
 /** Collects a step's effects. The kernel applies them in order after the step returns. */
 export interface Out<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
-  /** Starts or restarts a named timer, with a delay uniform in [min, max]. Does not wait for the disk. */
-  setTimer(timer: T['Timer'], min: Micros, max: Micros): void;
+  /**
+   * Starts or restarts a named timer, with a delay uniform in [min, max]. With `mean`, the delay is `min` plus an
+   * exponentially distributed time with that mean, and at most `max`. Does not wait for the disk.
+   */
+  setTimer(timer: T['Timer'], min: Micros, max: Micros, mean?: Micros): void;
   cancelTimer(timer: T['Timer']): void;
   /** Replies to a request that this replica received by `invoke`. A second reply is ignored. */
   respond(id: OperationId, reply: Reply): void;
@@ -328,8 +331,11 @@ export interface VoterGroups {
   readonly since: number;
 }
 
-/** How replicas agree. `log`: they apply one shared log. `versions`: the newer version of each key wins. */
-export type AgreesBy = 'log' | 'versions';
+/**
+ * How replicas agree. `log`: they apply a leader's log. `versions`: the newer version of each key wins. `blocks`: they
+ * build a chain of blocks, without a lasting leader.
+ */
+export type AgreesBy = 'log' | 'versions' | 'blocks';
 
 export interface ProtocolInfo {
   readonly name: string;

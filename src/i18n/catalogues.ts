@@ -204,3 +204,9 @@ export const loadTunable = catalogueLoader({
   'hi-Latn': () => import('./tunable/hi-latn.ts'),
   hi: () => import('./tunable/hi.ts'),
 });
+
+export const loadBlockWords = catalogueLoader({
+  en: () => import('./blocks/en.ts'),
+  'hi-Latn': () => import('./blocks/hi-latn.ts'),
+  hi: () => import('./blocks/hi.ts'),
+});

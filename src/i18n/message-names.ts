@@ -38,4 +38,13 @@ export const MESSAGE_NAMES = {
   'paxos-accepted': 'Accepted',
   'paxos-commit': 'Commit',
   'paxos-commit-ack': 'ack',
+  transaction: 'transaction',
+  blocks: 'block',
+  tip: 'height',
+  'get-blocks': 'getblocks',
+  proposal: 'PROPOSAL',
+  prevote: 'PREVOTE',
+  precommit: 'PRECOMMIT',
+  gossip: 'gossip',
+  commit: 'commit',
 } as const;

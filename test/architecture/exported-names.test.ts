@@ -47,7 +47,7 @@ test('a retired word is found in any part of a name, but not inside another word
 /** Each language, system, protocol and data type exports the same parts under the same names. */
 const familyOf = (path: string): string =>
   /^src\/(i18n(?=\/(?!protocols))|engine\/(systems|datatypes)(?=\/.*\/))/.exec(path)?.[0] ??
-  path.replace(/raft|dynamo/g, '');
+  path.replace(/raft|dynamo|nakamoto|tendermint/g, '');
 
 test('no name is exported by two unrelated source files', () => {
   const owners = new Map<string, Set<string>>();

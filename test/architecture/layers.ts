@@ -56,6 +56,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/protocol/*/': [
     ...engine('causality', 'datatypes', 'validation', 'kernel/delay.ts'),
     ...engine('protocol/record.ts', 'protocol/delegate-out.ts', 'protocol/state-machine'),
+    ...engine('protocol/blocks.ts'),
     'valibot',
   ],
   'engine/workload/': engine('kernel', 'history'),
@@ -117,7 +118,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     [...ENGINE, 'scenario-io/', 'share/', 'worker/', 'zustand/vanilla'],
   ),
   ...ordered('ui', ['base', 'text', 'protocols', 'map', 'proof', 'panels', 'page', 'shell'], UI),
-  'ui/protocols/*/': [...UI, 'ui/base/', 'ui/text/', 'ui/protocols/*.ts'],
+  'ui/protocols/*/': [...UI, 'ui/base/', 'ui/text/', 'ui/protocols/*.ts', 'ui/protocols/*.tsx'],
   '*.tsx': [...UI, 'ui/', 'worker/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],

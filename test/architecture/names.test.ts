@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../../src/', import.meta.url));
 /** Matches a protocol's own folder, in the engine or in another layer. */
-const OWN = /(^|\/)(raft|dynamo)\//;
-const PROTOCOL_NAME = /'(raft|dynamo)'/;
-const MODE_COMPARISON = /[!=]== '(cp|ap|tunable)'/;
+const OWN = /(^|\/)(raft|dynamo|nakamoto|tendermint)\//;
+const PROTOCOL_NAME = /'(raft|dynamo|nakamoto|tendermint)'/;
+const MODE_COMPARISON = /[!=]== '(cp|ap|tunable|longest-chain|bft)'/;
 
 /** Matches references to internal design notes and their numbered rules, which readers cannot see. */
 const NUMBERED =

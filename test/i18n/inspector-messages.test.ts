@@ -99,7 +99,18 @@ function sample(kind: string, why: string): LogEvent {
   };
 }
 
-const ALL = [...RAFT_NOTES, ...CALL_NOTES, ...DYNAMO_NOTES, 'policy-changed', ...OTHER_HAPPENINGS];
+const BLOCK_NOTES =
+  'mined reorg confirmed read conflict proposed locked decided next-round equivocated'
+    .split(' ')
+    .map((kind) => `block-${kind}`);
+const ALL = [
+  ...BLOCK_NOTES,
+  ...RAFT_NOTES,
+  ...CALL_NOTES,
+  ...DYNAMO_NOTES,
+  'policy-changed',
+  ...OTHER_HAPPENINGS,
+];
 
 function expectSentence(sentence: string): void {
   expect(sentence).not.toMatch(/undefined|NaN|\[object|\$\{/);

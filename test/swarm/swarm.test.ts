@@ -29,6 +29,10 @@ const MERGING = {
   merging: true,
   switches: 0,
 } as const;
+const ON_BLOCKS = (['bft', 'longest-chain'] as const).map((mode) => ({
+  ...DEFAULT_PROFILE,
+  modes: [mode],
+}));
 /** Maximum seeds to try per bug. Without PROVE, only the QUICK bugs are searched for. */
 const MAX_SEEDS = PROVE ? 1000 : 10;
 const QUICK = [
@@ -52,6 +56,9 @@ const QUICK = [
   'replays-positions',
   'ballot-used-twice',
   'accepted-value-ignored',
+  'votes-of-reachable',
+  'lock-forgotten',
+  'plain-majority',
   'forgets-ids',
   'successor-asks-nobody',
 ];
@@ -117,7 +124,11 @@ test('generated runs are valid and together cover every property', () => {
     places: 3,
     dynamo: { n: 3, age: true },
   });
-  for (const { scenario } of [aged, drawRun(1, SERIAL_PROFILE)])
+  for (const { scenario } of [
+    aged,
+    drawRun(1, SERIAL_PROFILE),
+    ...ON_BLOCKS.map((profile) => drawRun(1, profile)),
+  ])
     for (const { name } of applicableProperties(scenario).promises) given.add(name);
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
 });

@@ -34,7 +34,9 @@ it('lists every applicable bug with a description, the current protocol’s bugs
   const panel = await openBugsPanel(house);
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // Datatype-specific bugs do not apply: this scenario has no lists or text.
-  const possible = BUGS.filter(({ kind }) => kind === undefined);
+  const possible = BUGS.filter(
+    ({ kind, protocol }) => kind === undefined && protocol !== 'tendermint',
+  );
   expect(radios).toHaveLength(possible.length + 1);
   for (const { name } of possible) {
     expect(bugRadio(panel, says.list[name].name)).toHaveAccessibleName(

@@ -1,5 +1,6 @@
 import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../model.ts';
 import type {
+  AgreesBy,
   Change,
   ClientId,
   Content,
@@ -77,7 +78,7 @@ export interface ModeSwitchContext {
   /** Time of the switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
   /** `log`: a replicated log orders all changes. `versions`: each replica answers independently. */
-  readonly to: 'log' | 'versions';
+  readonly to: AgreesBy;
 }
 
 export interface RequestedChange {

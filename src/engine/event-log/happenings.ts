@@ -9,7 +9,9 @@ import { parentOperation } from '../model.ts';
 import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { PolicyNote } from '../protocol/policy/notes.ts';
+import type { NakamotoNote } from '../protocol/nakamoto/messages.ts';
 import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
+import type { TendermintNote } from '../protocol/tendermint/messages.ts';
 
 export type KernelFact =
   | { readonly kind: 'cut'; readonly fibre: number }
@@ -45,7 +47,10 @@ export type RunFinding =
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };
 
-export type Happening = RaftNote | CallNote | DynamoNote | PolicyNote | KernelFact | RunFinding;
+export type BlockNote = NakamotoNote | TendermintNote;
+
+export type Happening =
+  RaftNote | CallNote | DynamoNote | PolicyNote | BlockNote | KernelFact | RunFinding;
 
 /** All non-protocol event kinds, for the test that each has a translation. */
 export const OTHER_HAPPENINGS = [
@@ -123,6 +128,9 @@ const phase = (a: Phase, b: Phase): boolean => a.phase === b.phase;
 type Peer = { readonly peer: ReplicaId };
 const peer = (a: Peer, b: Peer): boolean => a.peer === b.peer;
 
+type InRound = { readonly height: number; readonly round?: number };
+const inRound = (a: InRound, b: InRound): boolean => a.height === b.height && a.round === b.round;
+
 type Call = { readonly callee: string; readonly act: string };
 const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
 
@@ -187,6 +195,16 @@ const LOG_POLICIES: {
   suspected: { lists: replica },
   'alive-again': { lists: replica },
   'policy-changed': { joins: () => false },
+  'block-mined': { joins: inRound },
+  'block-reorg': { joins: (a, b) => inRound(a, b) && a.discarded === b.discarded, chorus: true },
+  'block-confirmed': { joins: inRound, names: id },
+  'block-read': { names: id },
+  'block-conflict': { names: id, chorus: true },
+  'block-proposed': { joins: inRound },
+  'block-locked': { joins: inRound, chorus: true },
+  'block-decided': { joins: inRound, chorus: true },
+  'block-next-round': { joins: inRound, chorus: true },
+  'block-equivocated': { joins: inRound },
   cut: { lists: fibre, atOnce: true },
   healed: { lists: fibre, atOnce: true },
   switched: { joins: (a, b) => a.service === b.service && a.mode === b.mode, atOnce: true },

@@ -21,7 +21,14 @@ import type { Reason } from './transit.ts';
 export type Note = ProtocolTypes['Note'];
 
 export interface HostPort {
-  arm(replica: Replica, name: string, min: Micros, max: Micros, reason: Reason): void;
+  arm(
+    replica: Replica,
+    name: string,
+    min: Micros,
+    max: Micros,
+    reason: Reason,
+    mean?: Micros,
+  ): void;
   cancel(replica: Replica, name: string): void;
   syncsAtOnce(replica: Replica): boolean;
 }
@@ -69,8 +76,8 @@ export class Effects implements Out<ProtocolTypes> {
     this.list[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
   }
 
-  setTimer(timer: string, min: Micros, max: Micros): void {
-    this.host.arm(this.stepping(), timer, min, max, this.reason);
+  setTimer(timer: string, min: Micros, max: Micros, mean?: Micros): void {
+    this.host.arm(this.stepping(), timer, min, max, this.reason, mean);
   }
 
   cancelTimer(timer: string): void {

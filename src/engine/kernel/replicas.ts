@@ -3,7 +3,7 @@ import { Clocks } from './clocks.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
 import { Disk } from './disk.ts';
-import { uniformInteger, hashText, mixHash, purpose, timerCause } from './random.ts';
+import { hashText, mixHash, purpose, timerCause } from './random.ts';
 import { Effects } from './effects.ts';
 import type { HostPort, Note } from './effects.ts';
 import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
@@ -18,7 +18,7 @@ import { Outbox } from './outbox.ts';
 import { replicasOf } from './replica.ts';
 import type { Replica } from './replica.ts';
 import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
-import { Timers } from './timers.ts';
+import { Timers, timerDelay } from './timers.ts';
 import type { FiredTimer } from './timers.ts';
 import { TRACED } from './trace.ts';
 import { Transit } from './transit.ts';
@@ -338,14 +338,14 @@ export class Replicas implements HostPort {
     if (timer) this.timeout(this.all[timer.replica]!, timer);
   }
 
-  arm(replica: Replica, name: string, min: Micros, max: Micros, { cause, index }: Reason): void {
+  arm(replica: Replica, name: string, min: Micros, max: Micros, reason: Reason, mean = 0): void {
     const { core, timers } = this;
     const timer = timers.of(replica, name);
     let wait = min;
     if (max > min) {
-      const hash = timers.hash(timer);
-      const draw = core.draws.uniform(TIMEOUT, replica.slot, hash, 0, 0, cause, index);
-      wait = uniformInteger(min, max, draw);
+      const { cause, index } = reason;
+      const u = core.draws.uniform(TIMEOUT, replica.slot, timers.hash(timer), 0, 0, cause, index);
+      wait = timerDelay(min, max, mean, u);
     }
     timers.set(timer, core.now + this.clocks.trueSpan(replica, wait), this.queueTimer);
   }

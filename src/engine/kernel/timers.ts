@@ -6,7 +6,8 @@
  * for the whole run.
  */
 import type { Micros } from '../model.ts';
-import { hashText } from './random.ts';
+import { ln } from './exact-math.ts';
+import { hashText, uniformInteger } from './random.ts';
 import type { Replica } from './replica.ts';
 
 interface Timer {
@@ -26,6 +27,12 @@ interface Timer {
 
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firings'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
+
+/** Maps a draw in [0, 1) to a timer's delay: uniform if `mean` is 0, otherwise exponential from `min` on. */
+export const timerDelay = (min: Micros, max: Micros, mean: Micros, draw: number): Micros =>
+  mean === 0
+    ? uniformInteger(min, max, draw)
+    : Math.min(max, min + Math.round(-mean * ln(1 - draw)));
 
 export class Timers {
   private timers: (Timer | undefined)[] = [];

@@ -83,7 +83,10 @@ function reach(seen: Observed): FigureData {
   const majority = Math.floor(hosts.length / 2) + 1;
   const mode = seen.simulation.mode(seen.service);
   const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
-  const needed = { ap: 1, cp: majority, tunable: Math.max(...levels) }[mode];
+  const bft = Math.floor((2 * hosts.length) / 3) + 1;
+  const needed = { ap: 1, cp: majority, tunable: Math.max(...levels), 'longest-chain': 1, bft }[
+    mode
+  ];
   const running = runningReplicas(seen.simulation, seen.service).map(({ host }) => host);
   const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
   const rows = [...latest.values()].map((one) => ({

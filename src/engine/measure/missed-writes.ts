@@ -190,7 +190,8 @@ export class MissedWrites {
     if (kind === 'took-over') this.splitBrains ??= {};
     if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
-    if (kind === 'local-read') this.causes.localReads.answered(note.id as OperationId, slot, now);
+    if (kind === 'local-read' || kind === 'block-read')
+      this.causes.localReads.answered(note.id as OperationId, slot, now);
     // A hinted handoff is reported only after the step that deleted its hints, so recheck now whether their writes
     // are lost.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);

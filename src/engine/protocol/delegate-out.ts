@@ -4,7 +4,7 @@ import type { Out, ProtocolTypes } from '../model.ts';
 export const delegateOut = <T extends ProtocolTypes>(out: Out<T>): Out<T> => ({
   send: (to, message) => out.send(to, message),
   respond: (id, reply) => out.respond(id, reply),
-  setTimer: (timer, min, max) => out.setTimer(timer, min, max),
+  setTimer: (timer, min, max, mean) => out.setTimer(timer, min, max, mean),
   cancelTimer: (timer) => out.cancelTimer(timer),
   persist: (record, wait) => out.persist(record, wait),
   persistMeanwhile: (record) => out.persistMeanwhile(record),

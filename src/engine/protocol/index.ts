@@ -1,9 +1,11 @@
 /** The registry of all protocols. A Raft-only page does not load this module. */
 import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
+import { nakamoto } from './nakamoto/record.ts';
 import { raft } from './raft/record.ts';
+import { tendermint } from './tendermint/record.ts';
 
-export const PROTOCOLS = { raft, dynamo };
+export const PROTOCOLS = { raft, dynamo, nakamoto, tendermint };
 
 type Protocols = typeof PROTOCOLS;
 export type ProtocolSettings = {

@@ -3,10 +3,20 @@
  * early.
  */
 import { DYNAMO_MODES } from './dynamo/modes.ts';
+import { NAKAMOTO_MODES } from './nakamoto/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
+import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-export const MODE_PRESETS = { ...RAFT_MODES, ...DYNAMO_MODES } satisfies Record<string, ModePreset>;
+const SWITCHABLE = { ...RAFT_MODES, ...DYNAMO_MODES };
+
+export const MODE_PRESETS = {
+  ...SWITCHABLE,
+  ...NAKAMOTO_MODES,
+  ...TENDERMINT_MODES,
+} satisfies Record<string, ModePreset>;
 export type Mode = keyof typeof MODE_PRESETS;
-/** All modes in display order. Append only: share links refer to modes by position. */
-export const MODES = Object.keys(MODE_PRESETS) as readonly Mode[];
+/** The modes that a run can choose or switch to, in display order. Append only: share links refer to them by position. */
+export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
+/** The modes that a service can start in. */
+export const SERVICE_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

@@ -20,6 +20,7 @@ import type {
   ProtocolTypes,
   ReplicaId,
 } from '../model.ts';
+import type { ReplicaBlocks } from './blocks.ts';
 
 export interface Levels {
   readonly read: ConsistencyLevelName | number;
@@ -107,6 +108,8 @@ export interface RunningRecord {
   readonly name: string;
   readonly build: (setup: ProtocolSetup) => BuiltProtocol;
   readonly inside: (state: object) => ReplicaInspection;
+  /** For protocols that agree on blocks: the replica's chain. */
+  readonly blocks?: (state: object) => ReplicaBlocks;
   /** The replicas that store this key. */
   readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
@@ -168,7 +171,8 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly hasVoters?: true;
   /** The versions that a replica hands to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
-  readonly enter: (setup: ProtocolSetup, at: Micros) => Entering;
+  /** Absent if a service cannot switch to this protocol. Its modes are then not in `MODES`. */
+  readonly enter?: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 
 /** The ids of the replicas on `hosts`, in ascending order. `all` lists the service's hosts. */

@@ -14,6 +14,7 @@ import { kindsAmong } from '../scenario/kinds.ts';
 import { flowStateOf } from '../scenario/flow-state.ts';
 import { moneyIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
+import { countBlocks } from './blocks.ts';
 import { debited } from './debits.ts';
 import { FAILOVER_MEASURES } from './failover.ts';
 import { partitionTime } from './minority.ts';
@@ -247,6 +248,7 @@ export const MEASURES: {
     const looks = running.length > 0 ? run.looks(service, key) : [];
     return result(running.filter(({ replica }) => looks[replica.slot]).length);
   },
+  blocks: (run, { service, forked }) => result(countBlocks(run, service, forked)),
   largestSide(run, { service }) {
     const running = runningReplicas(run, service).map(({ host }) => host);
     const sides = sidesNow(run).map(({ hosts }) => hosts.filter((id) => running.includes(id)));

@@ -111,6 +111,7 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   lostMerges: { service: word },
   splitBrainTime: { service: word },
   replicationLag: { service: word, host: names },
+  blocks: { service: word, forked: optional(v.boolean()) },
   largestSide: { service: word },
   readable: oneKey,
   displayed: { ...oneKey, host: id },

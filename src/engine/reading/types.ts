@@ -109,6 +109,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   lostMerges: { readonly service: string };
   splitBrainTime: { readonly service: string };
   replicationLag: { readonly service: string; readonly host?: Names };
+  blocks: { readonly service: string; readonly forked?: boolean };
   largestSide: { readonly service: string };
   readable: ScenarioFocus;
   displayed: ScenarioFocus & { readonly host: string };

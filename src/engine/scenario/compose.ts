@@ -38,6 +38,7 @@ import type {
   RunningRecord,
 } from '../protocol/record.ts';
 import { SimulatedClients } from '../workload/clients.ts';
+import { blocksByHost } from './blocks-by-host.ts';
 import { activeFaultsOf } from './faults.ts';
 import type { Flows } from './flows.ts';
 import { protocolSetup } from './protocol-setup.ts';
@@ -271,6 +272,10 @@ class Composed implements Simulation {
     const replica = this.replicas[slot];
     if (!replica?.state) return undefined;
     return protocolNamed(this.parts, replica.protocol.name).inside(replica.state);
+  }
+
+  blocks(id: string): ReturnType<Simulation['blocks']> {
+    return blocksByHost(this, this.parts, id);
   }
 
   private activeProtocol(id: string): {

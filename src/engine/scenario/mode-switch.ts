@@ -45,7 +45,8 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
   const kindOf = parts.kindsOf(service.settings);
   const now = protocolSetup(service, scenario, { draw, kindOf });
   const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
-  const entering = enter(now, at);
+  // Validation allows a switch only to the modes in `MODES`.
+  const entering = enter!(now, at);
   const withPolicy = (next: Successor): Successor => ({
     ...next,
     protocol: parts.policies.wrap(next.protocol, service.settings),

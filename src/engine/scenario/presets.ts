@@ -3,7 +3,7 @@
  * early.
  */
 import type { Micros } from '../model.ts';
-import { MODES, MODE_PRESETS } from '../protocol/modes.ts';
+import { MODE_PRESETS, SERVICE_MODES } from '../protocol/modes.ts';
 import type { Levels, ModePreset } from '../protocol/record.ts';
 import { isSerial } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
@@ -23,8 +23,10 @@ export type ModePresets = Readonly<Record<string, ModePreset>>;
 
 export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
 
+export const agreesOnBlocks = (mode: Mode): boolean => MODE_PRESETS[mode].agreesBy === 'blocks';
+
 export const modesOf = (protocol: string): readonly Mode[] =>
-  MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
+  SERVICE_MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 
 export function protocolSettingsOf(
   settings: ServiceSettings,

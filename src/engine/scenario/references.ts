@@ -19,7 +19,7 @@ import type { ScenarioIds } from './names.ts';
 import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
 import { resolveServices } from './presets.ts';
-import { MODES } from '../protocol/modes.ts';
+import { SERVICE_MODES } from '../protocol/modes.ts';
 import { checkPayments } from './payment-references.ts';
 import { checkServices } from './service-references.ts';
 import type { ClassLatencies, Run, Scenario } from './types.ts';
@@ -113,7 +113,7 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
 }
 
 function checkInvariants({ invariants = [], strategies = {} }: Scenario): ValidationFailure | null {
-  const guarantors = new Set<string>([...MODES, ...Object.keys(strategies)]);
+  const guarantors = new Set<string>([...SERVICE_MODES, ...Object.keys(strategies)]);
   for (const [index, { promisedIn }] of invariants.entries()) {
     const unknownAt = promisedIn.findIndex((rule) => !guarantors.has(rule));
     if (unknownAt < 0) continue;

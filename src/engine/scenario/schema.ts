@@ -27,7 +27,7 @@ import { judgeShape, parseShape } from '../validation/shape.ts';
 import { INVARIANTS } from '../measure/invariants.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import { policySchema } from '../protocol/policy/settings.ts';
-import { MODES } from '../protocol/modes.ts';
+import { MODES, SERVICE_MODES } from '../protocol/modes.ts';
 import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
 import { checkStrategies } from './strategies.ts';
@@ -103,7 +103,7 @@ function settingsOf<T extends Record<string, { readonly settings: v.GenericSchem
 }
 
 const service = v.strictObject({
-  mode,
+  mode: v.picklist(SERVICE_MODES),
   switchable: v.exactOptional(v.boolean()),
   hosts: listSchema(id, LIMITS.hosts, 1),
   serviceMicros: v.exactOptional(micros(0, LIMITS.service)),
@@ -271,7 +271,7 @@ const timelineEntry = v.variant(
 
 const invariant = v.strictObject({
   name: v.picklist(INVARIANTS),
-  promisedIn: listSchema(v.union([mode, id]), MODES.length + LIMITS.strategies),
+  promisedIn: listSchema(v.union([mode, id]), SERVICE_MODES.length + LIMITS.strategies),
   note: v.exactOptional(shortTextSchema),
 });
 

@@ -48,9 +48,10 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
       const misfit = checkKind(keys, `${path}.keys.${prefix}`);
       if (misfit) return misfit;
     }
-    // Check every protocol's settings, since the mode can be switched.
+    // Check the settings of every protocol that the service runs or can be switched to.
     const kindOf = kindsAmong(KINDS)(service.settings);
-    for (const { name, check } of RECORDS) {
+    for (const { name, check, enter } of RECORDS) {
+      if (!enter && name !== service.protocol) continue;
       const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
       if (problem) return problem;
     }

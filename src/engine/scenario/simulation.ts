@@ -14,6 +14,7 @@ import type { Flight, ReplicaView } from '../kernel/ports.ts';
 import type { PartMeasures } from './deprecated-bill.ts';
 import type { KeySubset } from '../measure/key-subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
+import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
 import type { Flows } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
@@ -166,6 +167,8 @@ export interface Simulation {
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** The replica's state for the inspector, or undefined while the replica is down. */
   inside(slot: number): ReplicaInspection | undefined;
+  /** The blocks of a service's running replicas, by host. Empty unless it agrees on blocks. */
+  blocks(service: string): ReadonlyMap<string, ReplicaBlocks>;
   /** Messages in flight, plus those lost within the last `recentDeaths` (at most 2 s). */
   flights(recentDeaths: Micros): readonly Flight[];
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */

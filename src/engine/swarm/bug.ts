@@ -4,11 +4,12 @@
  */
 import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
+import type { TendermintBug } from '../protocol/tendermint/state.ts';
 import type { KeySettings } from '../scenario/types.ts';
 import type { FaultWeights, Profile } from './profile.ts';
 
 export interface Bug {
-  readonly name: RaftBug | LedgerBug | DynamoBug;
+  readonly name: RaftBug | LedgerBug | DynamoBug | TendermintBug;
   readonly protocol: string;
   /** Name of a property that the bug violates; it may violate others too. */
   readonly promise: string;

@@ -2,5 +2,11 @@ import type { Bug } from './bug.ts';
 import { DYNAMO_BUG_CASES } from './dynamo/bugs.ts';
 import { PAYMENT_BUG_CASES } from './raft/payment-bugs.ts';
 import { RAFT_BUG_CASES } from './raft/bugs.ts';
+import { TENDERMINT_BUG_CASES } from './tendermint/bugs.ts';
 
-export const BUGS: readonly Bug[] = [...RAFT_BUG_CASES, ...PAYMENT_BUG_CASES, ...DYNAMO_BUG_CASES];
+export const BUGS: readonly Bug[] = [
+  ...RAFT_BUG_CASES,
+  ...PAYMENT_BUG_CASES,
+  ...DYNAMO_BUG_CASES,
+  ...TENDERMINT_BUG_CASES,
+];

@@ -6,7 +6,7 @@
 import { SECOND } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
-import { modePreset } from '../scenario/presets.ts';
+import { agreesOnBlocks, modePreset } from '../scenario/presets.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type {
   ClientSettings,
@@ -20,6 +20,7 @@ import type {
   Site,
 } from '../scenario/types.ts';
 import { isSerial } from '../validation/level.ts';
+import { withBlocks } from './blocks.ts';
 import { Dice } from './dice.ts';
 import {
   drawCrdtEdits,
@@ -34,6 +35,7 @@ import { withContention } from './dynamo/serial.ts';
 import { withNemesis } from './nemesis.ts';
 import { withPayments } from './raft/paying.ts';
 import type { Profile } from './profile.ts';
+import { drawTendermint } from './tendermint/draw.ts';
 
 export interface SwarmRun extends Run {
   scenario: Scenario;
@@ -259,13 +261,28 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
   };
 }
 
+/** Numbers of replicas to draw from. Four tolerate one Byzantine replica, and seven two. */
+const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
+
+/** Draws the settings of both protocols that agree on blocks; the service's mode uses one of them. */
+function onBlocks(scenario: Scenario, dice: Dice, profile: Profile): Scenario {
+  const own = {
+    nakamoto: { blockInterval: 300 * MS, confirmations: dice.between(1, 3) },
+    tendermint: {
+      ...drawTendermint(dice, scenario.services['main']!.hosts),
+      ...profile.tendermint,
+    },
+  };
+  return withBlocks(scenario, own, dice, [REPAIRED_AT, RECOVERED_AT]);
+}
+
 /** Deterministic: the same seed and profile give the same run on every platform. */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
   const dice = new Dice(seed);
   // A separate random stream, so that these draws do not change a seed's sites, clients or faults.
   const more = new Dice(seed, 2);
   const mode = dice.oneOf(profile.modes);
-  const places = dice.oneOf(isLogged(mode) ? [3, 3, 5, 5, 4, 7] : [2, 3, 4, 5, 5]);
+  const places = dice.oneOf(PLACES[modePreset(mode).agreesBy]);
   const sites = drawSites(profile.places ?? places);
   const fibres = withDuplication(new Dice(seed, 3), drawFibres(dice, sites));
   const hosts = drawHosts(dice, more, mode, sites, profile);
@@ -278,7 +295,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   // Mode switches use a separate random stream. Most seeds get none.
   const rare = new Dice(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
-  const switches = drawModeSwitches(rare, mode, times, REPAIRED_AT);
+  const switches = drawModeSwitches(rare, mode, agreesOnBlocks(mode) ? 0 : times, REPAIRED_AT);
   const transfers = drawTransfers(new Dice(seed, 12), ids.hosts, profile.transfers, REPAIRED_AT);
   const meant = [...changes, ...switches, ...transfers];
   const scenario: Scenario = {
@@ -313,7 +330,9 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   scenario.timeline.unshift(...touches);
   const ofWallets = isSerial(profile.service.write)
     ? withContention(scenario, new Dice(seed, 11), REPAIRED_AT, RECOVERED_AT)
-    : scenario;
+    : agreesOnBlocks(mode)
+      ? onBlocks(scenario, new Dice(seed, 48), profile)
+      : scenario;
   const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : ofWallets;
   const drawn: SwarmRun = {
     scenario: profile.paying ? withPayments(run, REPAIRED_AT, new Dice(seed, 9)) : run,

@@ -6,6 +6,7 @@ import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
 import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
+import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
 /** Relative weight of each fault kind. Its repair is drawn about as often. */
@@ -19,6 +20,7 @@ export interface Profile {
   readonly service: Partial<Pick<ServiceSettings, 'read' | 'write' | 'quorum' | 'readRepair'>>;
   readonly raft: RaftScenarioSettings;
   readonly dynamo: DynamoScenarioSettings;
+  readonly tendermint?: TendermintSettings;
   /** Overrides the default fault weights; 0 disables a fault kind. */
   readonly weather: Partial<FaultWeights>;
   /** Retries per client operation; 0 = none, null = random. */
@@ -94,7 +96,8 @@ export const DEFAULT_PROFILE: Profile = {
 export function withoutBug(profile: Profile): Profile {
   const { bug: _raft, ...raft } = profile.raft;
   const { bug: _dynamo, ...dynamo } = profile.dynamo;
-  return { ...profile, raft, dynamo };
+  const { bug: _tendermint, ...tendermint } = profile.tendermint ?? {};
+  return { ...profile, raft, dynamo, ...(profile.tendermint && { tendermint }) };
 }
 
 export const DEFAULT_FAULT_WEIGHTS: FaultWeights = {

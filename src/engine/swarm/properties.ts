@@ -3,14 +3,18 @@ import type { Scenario } from '../scenario/types.ts';
 import { mergesAny } from '../scenario/kinds.ts';
 import { END } from './draw.ts';
 import { DYNAMO_PROPERTIES } from './dynamo/properties.ts';
+import { NAKAMOTO_PROPERTIES } from './nakamoto/properties.ts';
 import { PAYMENT_PROPERTIES, isPaying } from './raft/payment-properties.ts';
 import type { SwarmConditions, SwarmProperty } from './property.ts';
 import { RAFT_PROPERTIES } from './raft/properties.ts';
+import { TENDERMINT_PROPERTIES } from './tendermint/properties.ts';
 
 export const SWARM_PROPERTIES: readonly SwarmProperty[] = [
   ...RAFT_PROPERTIES,
   ...PAYMENT_PROPERTIES,
   ...DYNAMO_PROPERTIES,
+  ...NAKAMOTO_PROPERTIES,
+  ...TENDERMINT_PROPERTIES,
 ];
 
 /** The properties that must hold in this scenario, judging only by its configuration. */

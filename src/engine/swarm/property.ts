@@ -8,6 +8,8 @@ import type { RaftInvariants } from './raft/invariants.ts';
 export interface SwarmObservation {
   readonly simulation: Simulation;
   readonly invariants: RaftInvariants;
+  /** The names of the properties that another protocol's observer has seen violated. */
+  readonly broken: ReadonlySet<string>;
 }
 
 export interface SwarmConditions {

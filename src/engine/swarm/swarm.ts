@@ -1,14 +1,17 @@
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
+import { agreesOnBlocks } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { RECOVERED_AT, drawRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
+import { observeNakamoto } from './nakamoto/properties.ts';
 import type { Profile } from './profile.ts';
 import type { SwarmObservation, SwarmProperty } from './property.ts';
 import { applicableProperties } from './properties.ts';
 import { evidenceOf } from './raft/evidence.ts';
 import type { RaftEvidence } from './raft/evidence.ts';
 import { RaftInvariants, observeRaft } from './raft/invariants.ts';
+import { observeTendermint } from './tendermint/properties.ts';
 
 export interface SwarmFailure {
   readonly seed: number;
@@ -35,11 +38,18 @@ export function firstViolatedProperty(
 
 function observeRun(run: SwarmRun): SwarmObservation {
   const invariants = new RaftInvariants();
+  const broken = new Set<string>();
+  const { mode, initial } = run.scenario.services['main']!;
   const simulation = createSimulation(run, {
     chronicle: false,
-    observers: (replicas) => [observeRaft(invariants, replicas)],
+    observers: (replicas) => [
+      observeRaft(invariants, replicas),
+      ...(agreesOnBlocks(mode)
+        ? [observeTendermint(broken, replicas), observeNakamoto(broken, replicas, initial)]
+        : []),
+    ],
   });
-  return { simulation, invariants };
+  return { simulation, invariants, broken };
 }
 
 /** Resolution of the violation time, in microseconds. */

@@ -2,6 +2,7 @@ import { ADAPTIVE } from './adaptive/index.ts';
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
 import { FLIPKART } from './flipkart/index.ts';
+import { LEDGERS } from './ledgers/index.ts';
 import { MERGING } from './merging/index.ts';
 import { MICROSERVICES } from './microservices/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
@@ -26,6 +27,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   FLIPKART,
   MICROSERVICES,
   ADAPTIVE,
+  LEDGERS,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -53,6 +53,8 @@ export type FieldConflictKind =
   | 'serial-sloppy'
   | 'serial-merging'
   | 'serial-age'
+  /** A mode that agrees on blocks, with a kind of data other than wallets. */
+  | 'wallets-only'
   /** A mode switch would start Paxos on replicas that already differ. */
   | 'serial-switch'
   /** A policy's rule sets a level to or from SERIAL, a level under Raft, or voters under Dynamo. */

@@ -74,6 +74,19 @@ export const en = {
       'once all faults are repaired, every replica has every acknowledged CRDT update',
     'copies-agree': 'once all faults are repaired, the replicas converge',
     'hints-drain': 'once all faults are repaired, no hint is left undelivered',
+    'spent-once-in-a-chain': 'within one chain no rupee is spent twice',
+    'longer-chains-only': 'a replica leaves its chain only for a longer one',
+    'common-prefix': 'once all faults are repaired, all chains agree but for their last blocks',
+    'confirms-again':
+      'once all faults are repaired, every payment is confirmed or declined in time',
+    'one-block-a-height':
+      'with at most f Byzantine replicas, no two correct ones decide different blocks at one height',
+    'one-vote-a-step':
+      'a correct replica never signs two different votes for one step, even after a restart',
+    'blocks-are-linearizable': 'with at most f Byzantine replicas, the history is linearizable',
+    'blocks-apply-once': 'each request in the decided blocks is applied exactly once',
+    'decides-again':
+      'once all faults are repaired, every client is answered in time, despite f Byzantine replicas',
     'answers-again': 'once all faults are repaired, every client is answered in time',
   },
   list: {
@@ -232,6 +245,18 @@ export const en = {
     'accepted-value-ignored': {
       name: 'Accepted value ignored',
       text: 'A Paxos proposer does not finish the accepted proposal that a Promise reports; it may have been chosen, and its payment is overwritten.',
+    },
+    'votes-of-reachable': {
+      name: 'Votes counted over the reachable',
+      text: 'A replica needs two thirds only of those that it has lately heard; in a network partition each side decides a block of its own.',
+    },
+    'lock-forgotten': {
+      name: 'Lock forgotten',
+      text: 'A replica drops its lock when a new round begins; it then votes for another block, although a replica has already decided the locked one.',
+    },
+    'plain-majority': {
+      name: 'A majority in place of 2f + 1',
+      text: 'A plain majority decides; two majorities may share only one replica, and if that one is Byzantine, two blocks are decided at one height.',
     },
     'replays-positions': {
       name: 'Text merged by index',

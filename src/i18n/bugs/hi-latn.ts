@@ -79,6 +79,21 @@ export const hiLatn: BugMessages = {
       'saare faults theek hone ke baad CRDT ka har confirm hua update har replica ke paas hota hai',
     'copies-agree': 'saare faults theek hone ke baad replicas converge ho jaate hain',
     'hints-drain': 'saare faults theek hone ke baad koi hint pahunchana baaki nahi rehta',
+    'spent-once-in-a-chain': 'ek chain ke andar koi rupaya do baar kharch nahi hota',
+    'longer-chains-only': 'replica apni chain sirf usse lambi chain ke liye chhodta hai',
+    'common-prefix':
+      'saare faults theek hone ke baad, aakhri kuch blocks chhodkar sab chains ek jaisi hoti hain',
+    'confirms-again':
+      'saare faults theek hone ke baad har payment time par confirm ya decline hota hai',
+    'one-block-a-height':
+      'agar Byzantine replicas f se zyada na hon, toh do sahi replicas ek height par alag blocks decide nahi karte',
+    'one-vote-a-step':
+      'sahi replica ek step ke liye do alag votes sign nahi karta, restart ke baad bhi nahi',
+    'blocks-are-linearizable':
+      'agar Byzantine replicas f se zyada na hon, toh history linearizable hoti hai',
+    'blocks-apply-once': 'decide hue blocks ki har request theek ek baar apply hoti hai',
+    'decides-again':
+      'saare faults theek hone ke baad, f Byzantine replicas ke hote hue bhi har client ko time par jawab milta hai',
     'answers-again': 'saare faults theek hone ke baad har client ko time par jawab milta hai',
   },
   list: {
@@ -237,6 +252,18 @@ export const hiLatn: BugMessages = {
     'accepted-value-ignored': {
       name: 'Accepted value ki andekhi',
       text: 'Promise jis accepted proposal ki khabar deta hai, Paxos ka proposer usko poora nahi karta; ho sakta hai woh chuna ja chuka ho, aur uska payment overwrite ho jaata hai.',
+    },
+    'votes-of-reachable': {
+      name: 'Votes ki ginti sirf reachable mein',
+      text: 'Replica sirf unke do-tihai votes maangta hai jinse haal mein baat hui; network partition mein har side apna alag block decide kar leti hai.',
+    },
+    'lock-forgotten': {
+      name: 'Lock bhool gaya',
+      text: 'Naya round shuru hote hi replica apna lock chhod deta hai; phir woh doosre block ko vote deta hai, jabki ek replica lock wala block decide kar chuka hai.',
+    },
+    'plain-majority': {
+      name: '2f + 1 ki jagah majority',
+      text: 'Saadi majority se faisla ho jaata hai; do majorities mein sirf ek replica common ho sakta hai, aur agar wahi Byzantine ho, toh ek height par do blocks decide ho jaate hain.',
     },
     'replays-positions': {
       name: 'Text ka merge index se',

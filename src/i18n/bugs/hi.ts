@@ -65,6 +65,18 @@ export const hi: BugMessages = {
     'nothing-lost': 'सारे fault ठीक होने के बाद CRDT का हर कन्फ़र्म हुआ अपडेट हर replica के पास होता है',
     'copies-agree': 'सारे fault ठीक होने के बाद replica converge हो जाते हैं',
     'hints-drain': 'सारे fault ठीक होने के बाद कोई hint पहुँचाना बाक़ी नहीं रहता',
+    'spent-once-in-a-chain': 'एक chain के अंदर कोई रुपया दो बार ख़र्च नहीं होता',
+    'longer-chains-only': 'replica अपनी chain सिर्फ़ उससे लंबी chain के लिए छोड़ता है',
+    'common-prefix': 'सारे fault ठीक होने के बाद, आख़िरी कुछ block छोड़कर सब chain एक जैसी होती हैं',
+    'confirms-again': 'सारे fault ठीक होने के बाद हर पेमेंट समय पर कन्फ़र्म या नामंज़ूर होता है',
+    'one-block-a-height':
+      'अगर Byzantine replica f से ज़्यादा न हों, तो दो सही replica एक height पर अलग block तय नहीं करते',
+    'one-vote-a-step': 'सही replica एक step के लिए दो अलग वोट साइन नहीं करता, रीस्टार्ट के बाद भी नहीं',
+    'blocks-are-linearizable':
+      'अगर Byzantine replica f से ज़्यादा न हों, तो history linearizable होती है',
+    'blocks-apply-once': 'तय हुए block की हर रिक्वेस्ट ठीक एक बार लागू होती है',
+    'decides-again':
+      'सारे fault ठीक होने के बाद, f Byzantine replica के होते हुए भी हर क्लाइंट को समय पर जवाब मिलता है',
     'answers-again': 'सारे fault ठीक होने के बाद हर क्लाइंट को समय पर जवाब मिलता है',
   },
   list: {
@@ -223,6 +235,18 @@ export const hi: BugMessages = {
     'accepted-value-ignored': {
       name: 'Accepted वैल्यू की अनदेखी',
       text: 'Promise जिस accepted proposal की ख़बर देता है, Paxos का proposer उसे पूरा नहीं करता; हो सकता है वह चुना जा चुका हो, और उसका पेमेंट overwrite हो जाता है।',
+    },
+    'votes-of-reachable': {
+      name: 'वोटों की गिनती सिर्फ़ पहुँच वालों में',
+      text: 'Replica सिर्फ़ उनके दो-तिहाई वोट माँगता है जिनसे हाल में बात हुई; network partition में हर हिस्सा अपना अलग block तय कर लेता है।',
+    },
+    'lock-forgotten': {
+      name: 'Lock भूल गया',
+      text: 'नया round शुरू होते ही replica अपना lock छोड़ देता है; फिर वह दूसरे block को वोट देता है, जबकि एक replica lock वाला block तय कर चुका है।',
+    },
+    'plain-majority': {
+      name: '2f + 1 की जगह majority',
+      text: 'सादी majority से फ़ैसला हो जाता है; दो majority में सिर्फ़ एक replica साझा हो सकता है, और अगर वही Byzantine हो, तो एक height पर दो block तय हो जाते हैं।',
     },
     'replays-positions': {
       name: 'टेक्स्ट का merge index से',

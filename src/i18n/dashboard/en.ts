@@ -11,6 +11,7 @@ export const en = {
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     now: (p: { grade: string }) => `${p.grade} now`,
     all: 'All clients',
+    waiting: 'requests are waiting',
     noRequests: 'no requests yet',
     noNewRequests: 'no new requests',
     inPartition: 'in the partition',

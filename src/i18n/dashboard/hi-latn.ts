@@ -12,6 +12,7 @@ export const hiLatn: DashboardMessages = {
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     now: (p) => `abhi ${p.grade}`,
     all: 'Sab clients',
+    waiting: 'requests wait mein hain',
     noRequests: 'abhi koi request nahi',
     noNewRequests: 'nayi request nahi',
     inPartition: 'partition ke dauran',

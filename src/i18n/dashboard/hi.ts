@@ -12,6 +12,7 @@ export const hi: DashboardMessages = {
     grades: { good: 'चालू', partial: 'आंशिक', bad: 'ठप' },
     now: (p) => `अभी ${p.grade}`,
     all: 'सब क्लाइंट',
+    waiting: 'रिक्वेस्ट इंतज़ार में हैं',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
     noNewRequests: 'नई रिक्वेस्ट नहीं',
     inPartition: 'partition के दौरान',

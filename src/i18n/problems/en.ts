@@ -141,6 +141,8 @@ export const en = {
       `${p.field} sets a consistency level, but ${p.with} runs Raft, which has none: every write needs a majority. Turn that entry off, or use the mode tunable.`,
     'no-voters': (p: { field: string; with: string }) =>
       `${p.field} changes the voters, but ${p.with} runs a protocol that has none. Turn that entry off, or use the mode cp.`,
+    'wallets-only': (p: { field: string; with: string }) =>
+      `${p.field} is a mode that agrees on blocks, and those hold only wallets. Remove the other kinds of data from ${p.with}, or choose another mode.`,
     'nobody-keeps': (p: { field: string; with: string }) =>
       `${p.field} is "outside", and clients ask each of ${p.with}: no host is left to be a replica.`,
   },

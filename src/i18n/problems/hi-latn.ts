@@ -127,6 +127,8 @@ export const hiLatn: ProblemMessages = {
       `${p.field} consistency level set karta hai, par ${p.with} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
     'no-voters': (p) =>
       `${p.field} voters badalta hai, par ${p.with} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
+    'wallets-only': (p) =>
+      `${p.field} mein blocks wala mode hai, aur blocks mein sirf wallets rehte hain. ${p.with} se baaki tarah ka data hataiye, ya doosra mode chuniye.`,
     'nobody-keeps': (p) =>
       `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },

@@ -121,6 +121,8 @@ export const hi: ProblemMessages = {
       `${p.field} consistency level तय करता है, पर ${p.with} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
     'no-voters': (p) =>
       `${p.field} voter बदलता है, पर ${p.with} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
+    'wallets-only': (p) =>
+      `${p.field} में block वाला mode है, और block में सिर्फ़ वॉलेट रहते हैं। ${p.with} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
     'nobody-keeps': (p) =>
       `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },

@@ -1,9 +1,11 @@
 import type { Language } from '../../engine/internal.ts';
 import { dynamoNames } from './dynamo.ts';
+import { nakamotoNames } from './nakamoto.ts';
 import { raftNames } from './raft.ts';
 import type { ModeLabels } from './record.ts';
+import { tendermintNames } from './tendermint.ts';
 
-const MODE_LABELS = { ...raftNames, ...dynamoNames };
+const MODE_LABELS = { ...raftNames, ...dynamoNames, ...nakamotoNames, ...tendermintNames };
 type Called = Readonly<Record<keyof typeof MODE_LABELS, ModeLabels>>;
 
 export const modeLabelsIn = (language: Language): Called =>

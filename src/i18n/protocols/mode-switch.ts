@@ -4,7 +4,7 @@ import type { modeLabelsIn } from './index.ts';
 
 type Mode = keyof ReturnType<typeof modeLabelsIn>;
 
-export const MODE_SWITCH_TEXT: Readonly<Record<Mode, Readonly<Record<Language, string>>>> = {
+export const MODE_SWITCH_TEXT: Partial<Record<Mode, Readonly<Record<Language, string>>>> = {
   cp: {
     en: 'A majority first puts together what its replicas have: last write wins. What others had confirmed waits until they are back.',
     'hi-Latn':

@@ -109,6 +109,12 @@ const written = (it: ValueNounsEn) => ({
       policy: (p: At) => `A timer fired: ${p.place} evaluated its policy.`,
       ship: (p: At) => `A timer fired: ${p.place} was due to ship its log to a learner.`,
       'health-check': (p: At) => `A timer fired: ${p.place} was due to send health checks.`,
+      mine: (p: At) => `A timer fired: ${p.place} found the proof of work for a block.`,
+      announce: (p: At) => `A timer fired: ${p.place} was due to announce its height.`,
+      propose: (p: At) => `Timeout: ${p.place} had waited long enough for a proposal.`,
+      prevote: (p: At) => `Timeout: the prevotes at ${p.place} did not agree in time.`,
+      precommit: (p: At) => `Timeout: the precommits at ${p.place} did not agree in time.`,
+      gossip: (p: At) => `A timer fired: ${p.place} was due to pass on its votes.`,
       tend: (p: At) =>
         `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
       hints: (p: At) => `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,

@@ -90,6 +90,12 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       policy: (p) => `Ek timer poora hua: ${p.place} ne apni policy jaanchi.`,
       ship: (p) => `Ek timer poora hua: ${p.place} ko learner ko log entries bhejni thi.`,
       'health-check': (p) => `Ek timer poora hua: ${p.place} ko health check bhejna tha.`,
+      mine: (p) => `Ek timer poora hua: ${p.place} ko block ka proof of work mil gaya.`,
+      announce: (p) => `Ek timer poora hua: ${p.place} ko apni height batani thi.`,
+      propose: (p) => `Timeout: ${p.place} proposal ka kaafi wait kar chuka tha.`,
+      prevote: (p) => `Timeout: ${p.place} par prevotes time par ek jaise nahi hue.`,
+      precommit: (p) => `Timeout: ${p.place} par precommits time par ek jaise nahi hue.`,
+      gossip: (p) => `Ek timer poora hua: ${p.place} ki votes aage bhejne ki baari thi.`,
       tend: (p) =>
         `Ek timer poora hua: ${p.place} apne hisse mein se un replicas ko deta hai jinke paas kam hai.`,
       hints: (p) =>

@@ -4,6 +4,7 @@
  */
 import {
   BUGS,
+  MODES,
   modesOf,
   resolveScenario,
   modePreset,
@@ -97,7 +98,9 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
     }
     // Offer a switch to a mode whose guarantees these bugs violate.
     const mode = bugs[0]?.profile.modes[0] ?? null;
-    return settings.switchable === true ? [{ ...group, on: null, rule: mode }] : [];
+    return settings.switchable === true && mode && MODES.includes(mode)
+      ? [{ ...group, on: null, rule: mode }]
+      : [];
   });
 }
 

@@ -8,6 +8,8 @@ import type { ModeField } from './tuning.ts';
 export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
 /** True if the mode uses majority consensus. */
 export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
+/** True if the mode has read and write levels at all. */
+export const hasLevels = (mode: Mode): boolean => modePreset(mode).numbers !== 'none';
 
 export function mainServiceOf(scenario: Scenario): {
   readonly id: string;

@@ -5,6 +5,7 @@
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
+import { agreesOnBlocks } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
@@ -41,7 +42,7 @@ export interface Tempo {
   /** True if clients have workloads, so there are no idle periods. */
   readonly busy: boolean;
   /**
-   * True if services wait on each other for seconds, which is further than the worker looks ahead and too long to
+   * True if requests wait seconds for other services or for blocks, which is further than the worker looks ahead and too long to
    * watch in slow motion.
    */
   readonly patient?: boolean;
@@ -91,7 +92,10 @@ export function slowMotionFactor(scenario: Scenario): number {
 export const tempoOf = (scenario: Scenario): Tempo => ({
   handFactor: slowMotionFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
-  patient: focusOf(scenario).isFlow || focusOf(scenario).hasFrontServices,
+  patient:
+    focusOf(scenario).isFlow ||
+    focusOf(scenario).hasFrontServices ||
+    agreesOnBlocks(focusOf(scenario).settings.mode),
 });
 
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>

@@ -5,6 +5,7 @@
 import type { LogEvent, Mode, OperationId } from '../../engine/index.ts';
 import { amountAsked, ticketText, changeVerb } from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';
+import { blockSentence, isBlockNote } from './block-sentence.ts';
 import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
@@ -21,6 +22,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
   const { place } = parts;
   const { happening } = line;
   if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
+  if (isBlockNote(happening)) return blockSentence(context, parts, happening);
   switch (happening.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':

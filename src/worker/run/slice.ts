@@ -11,6 +11,7 @@ import type {
 } from '../../engine/index.ts';
 import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from '../shared/groups.ts';
+import { blockTreeOf } from './block-tree.ts';
 import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
@@ -250,6 +251,7 @@ export function takeSlice(
     }),
     ...(flows && { flows }),
     ...holdingsOf(simulation, focus, operations, flows),
+    ...blockTreeOf(simulation, service),
     leader: leaderOf(simulation, focus),
     meters: { ...measures, queues: simulation.queues },
     gathering: gatheringOf(simulation),

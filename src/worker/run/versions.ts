@@ -4,6 +4,7 @@
  */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
+import { agreesOnBlocks } from '../../engine/internal.ts';
 
 /** Incremental scan state of a history: all operations before `from` are finished and processed. */
 interface Known {
@@ -43,7 +44,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
   const newest = newestAcknowledged(simulation, key);
-  if (newest) living.add(newest.id);
+  // In a chain of blocks, the replica that acknowledged a write has it until it is rolled back.
+  if (newest && !agreesOnBlocks(simulation.mode(newest.service))) living.add(newest.id);
   for (const { slot } of simulation.replicas) {
     let made = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
     while (made && made.outcome !== 'ok') made = simulation.operation(made.seen?.id ?? INITIAL);

@@ -47,6 +47,15 @@ const KINDS = [
   'paxos-commit',
   'paxos-commit-ack',
   'health-check',
+  'transaction',
+  'blocks',
+  'tip',
+  'get-blocks',
+  'proposal',
+  'prevote',
+  'precommit',
+  'gossip',
+  'commit',
 ] as const;
 export type MessageKind = (typeof KINDS)[number];
 

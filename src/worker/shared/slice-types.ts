@@ -19,7 +19,7 @@ import type {
   SessionStatus,
   Verdict,
 } from '../../engine/index.ts';
-import type { FlowsSeen, PolicyChange } from '../../engine/internal.ts';
+import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/internal.ts';
 import type { ShownPeriod } from './metrics.ts';
 import type { StockSales } from './sold.ts';
 
@@ -146,6 +146,8 @@ export interface RunSummary extends Holdings {
   readonly faults: Faults;
   /** Present only if the service being viewed runs multi-step transactions (`Flow`), or is called by them. */
   readonly flows?: FlowsSeen;
+  /** Present only if the service being viewed agrees on blocks, and a replica of it is up. */
+  readonly blockTree?: BlockTree;
   readonly leader: string | null;
   readonly meters: Meters;
   /** Quorum progress ("2 of 5") while a replica is polling its peers without success. Otherwise null. */
@@ -212,4 +214,24 @@ export interface Holdings {
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
+}
+
+export interface TreeBlock {
+  readonly id: number;
+  readonly parent: number;
+  readonly height: number;
+  /** The host that mined or proposed it. */
+  readonly by: string;
+  /** The number of writes in it, and the interactive clients among their senders. */
+  readonly writes: number;
+  readonly phones: readonly string[];
+}
+
+export interface BlockTree {
+  /** By id: the recent blocks that any running replica knows. */
+  readonly blocks: Readonly<Record<number, TreeBlock>>;
+  readonly replicas: readonly (Omit<ReplicaBlocks, 'chain' | 'others'> & {
+    readonly host: string;
+    readonly tip: number;
+  })[];
 }

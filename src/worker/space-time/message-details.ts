@@ -1,6 +1,6 @@
 import { beginningOf } from '../../engine/index.ts';
 import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
-import type { PolicyTimer } from '../../engine/internal.ts';
+import type { NakamotoTimer, PolicyTimer, TendermintTimer } from '../../engine/internal.ts';
 import type { Passage } from '../../history-io/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
 import type { Known } from './known.ts';
@@ -9,7 +9,7 @@ import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './mess
 const MAX_LISTED = 40;
 
 type NamedTimer = Exclude<
-  RaftTimer | DynamoTimer | PolicyTimer,
+  RaftTimer | DynamoTimer | PolicyTimer | NakamotoTimer | TendermintTimer,
   `${'operation' | 'paxos'}/${string}`
 >;
 /** The timers that a replica always has. Any other timer belongs to a single operation. */
@@ -26,6 +26,12 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   tend: true,
   policy: true,
   'health-check': true,
+  mine: true,
+  announce: true,
+  propose: true,
+  prevote: true,
+  precommit: true,
+  gossip: true,
 };
 
 export function toDiagramMessage({ flight, endedAt }: Passage, lit: Lit = null): DiagramMessage {

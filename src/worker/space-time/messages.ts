@@ -18,7 +18,7 @@ import type {
   Run,
   Scenario,
 } from '../../engine/index.ts';
-import type { HealthCheck } from '../../engine/internal.ts';
+import type { HealthCheck, NakamotoMessage, TendermintMessage } from '../../engine/internal.ts';
 import type { TraceNames } from '../../history-io/chrome-trace.ts';
 import type { DiagramStretch } from './time.ts';
 
@@ -97,7 +97,14 @@ export interface CausalRange {
   readonly future: Micros | null;
 }
 
-export type Payload = RaftMessage | DynamoMessage | HealthCheck | Request | ReplyMessage;
+export type Payload =
+  | RaftMessage
+  | DynamoMessage
+  | HealthCheck
+  | NakamotoMessage
+  | TendermintMessage
+  | Request
+  | ReplyMessage;
 
 export interface DiagramMessageDetails {
   readonly kind: 'message';

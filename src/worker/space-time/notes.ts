@@ -1,12 +1,13 @@
 import { lineOfNote, operationsIn } from '../../engine/index.ts';
 import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../../engine/index.ts';
+import type { BlockNote } from '../../engine/internal.ts';
 import type { LoggedNote } from '../../history-io/run-log.ts';
 import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';
 
 /** Maps each kind of protocol event to the message class whose filter toggle also shows or hides it. */
-const KINDS: Readonly<Record<(RaftNote | DynamoNote)['kind'], MessageClass>> = {
+const KINDS: Readonly<Record<(RaftNote | DynamoNote | BlockNote)['kind'], MessageClass>> = {
   'became-pre-candidate': 'vote',
   'became-candidate': 'vote',
   'became-leader': 'vote',
@@ -53,6 +54,16 @@ const KINDS: Readonly<Record<(RaftNote | DynamoNote)['kind'], MessageClass>> = {
   'anti-entropy-found-difference': 'repair',
   suspected: 'repair',
   'alive-again': 'repair',
+  'block-mined': 'copy',
+  'block-reorg': 'repair',
+  'block-confirmed': 'answer',
+  'block-read': 'answer',
+  'block-conflict': 'answer',
+  'block-proposed': 'copy',
+  'block-locked': 'vote',
+  'block-decided': 'vote',
+  'block-next-round': 'vote',
+  'block-equivocated': 'copy',
 };
 
 const MOST_NOTES = 300;
@@ -72,7 +83,7 @@ export const matchesNoteName = (name: NoteName, { time, slot }: LoggedNote): boo
   name.time === time && name.slot === slot;
 
 function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boolean {
-  // The cast is safe, because the kernel logs only Raft and Dynamo events here.
+  // The cast is safe, because the kernel logs only the protocols' events here.
   const kind = KINDS[note.kind as keyof typeof KINDS];
   return kinds.includes(kind) && (line === null || line === slot);
 }

@@ -1,6 +1,7 @@
 import { asShipped } from './as-shipped.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import { about as feedAbout } from './feed.ts';
+import { blocks } from './blocks.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
@@ -11,6 +12,7 @@ export const about = (name: ValueKind) => ({
   inspector,
   modelCard,
   paxos,
+  blocks,
 });
 export const en = about('rupees');
 

@@ -5,7 +5,7 @@ import { latestPartition, worstPlace } from '../../../engine/index.ts';
 import type { Metrics, ShownPeriod, ShownSide } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useMessages } from '../../base/context.ts';
+import { useApp, useMessages } from '../../base/context.ts';
 import { availabilityLines, recentRequests } from '../../text/chart-series.ts';
 import {
   COUNTS_BELOW,
@@ -22,6 +22,7 @@ import { DashboardChart } from './chart.tsx';
 import type { DashboardCurve } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
 import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
+import { hasOpenRequest } from './view.ts';
 import type { DashboardView } from './view.ts';
 
 interface Share extends Availability {
@@ -158,6 +159,7 @@ export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
   const words = useMessages();
   const { availability: messages } = view.says;
   const { since } = view.metrics.periods.at(-1)!;
+  const isWaiting = useApp(hasOpenRequest);
   const shares = sharesOf(words, view);
   const curves = curvesOf(words, view);
   const chart = (
@@ -198,7 +200,7 @@ export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
               <span className="live-side" style={{ color: share.colour }}>
                 {share.name}
               </span>{' '}
-              <small>{word}</small>
+              <small>{grade === 'none' && isWaiting ? messages.waiting : word}</small>
             </DashboardFigure>
           );
         })}

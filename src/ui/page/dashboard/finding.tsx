@@ -7,6 +7,7 @@ import { useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';
 import { isOverdrawn, sumAvailability } from '../../text/figures.ts';
 import { useSeeWhy } from './use-see-why.ts';
+import { hasOpenRequest } from './view.ts';
 import type { DashboardView } from './view.ts';
 
 function useViolationHeadline(): string | null {
@@ -32,6 +33,7 @@ export function DashboardFinding({
   const headline = useViolationHeadline();
   const wrong = isOverdrawn(scenario, metrics) ? text.consistency.belowZero : headline;
   const isLesson = useApp((state) => state.lesson !== null);
+  const isWaiting = useApp(hasOpenRequest);
   const { answered: answers, closed } = sumAvailability(metrics.byPlace);
   const otherwise = (): string => {
     const { merges, isRegister } = focusOf(scenario);
@@ -39,7 +41,7 @@ export function DashboardFinding({
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // The idle hint refers to the traffic control, which lessons do not have.
-    if (answers === 0) return isLesson ? '' : text.consistency.idle;
+    if (answers === 0) return isLesson || isWaiting ? '' : text.consistency.idle;
     return metrics.verdict === 'ok' ? text.consistency.explained({ answers }) : verdict.notKnown;
   };
   return (

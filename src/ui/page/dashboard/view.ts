@@ -1,6 +1,9 @@
 import type { ScaleLinear } from 'd3';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Metrics } from '../../../store/state/state.ts';
+import { LIMITS } from '../../../engine/index.ts';
+import { SECOND } from '../../../engine/internal.ts';
+import type { State } from '../../../store/state/state.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 
 export interface DashboardView {
@@ -18,4 +21,11 @@ export interface DashboardView {
   } | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
+}
+
+/** True while one of the latest requests has waited a second or more. The figures count only finished ones. */
+export function hasOpenRequest({ slice: { operations, time } }: State): boolean {
+  return operations
+    .slice(-LIMITS.clients)
+    .some(({ outcome, invokedAt }) => outcome === null && time - invokedAt >= SECOND);
 }

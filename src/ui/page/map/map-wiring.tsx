@@ -13,6 +13,7 @@ import { useLazy } from '../../base/lazy.ts';
 import { useDiffering } from '../../panels/timeline/use-differing.ts';
 import { createFrameSource } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
+import { useBlocks } from './use-blocks.ts';
 import { mapModel, previewGroups } from './map-model.ts';
 import { LegendButton, SignsNote } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
@@ -34,7 +35,7 @@ const loadPolicyChart = () => import('../../panels/policy/policy-chart.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 const hasTraffic = ({ scenario, slice }: State): boolean =>
-  (slice.flows ?? slice.policyChanges ?? slice.contributions) !== undefined ||
+  (slice.flows ?? slice.policyChanges ?? slice.blockTree ?? slice.contributions) !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
 
@@ -89,6 +90,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const highlightedHost = useScreen((all) => all.look);
   const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
   const speech = useFlowWords();
+  const blocks = useBlocks();
   const byKind = useLazy(speech ? loadServiceSigns : null);
   const model = useMemo(() => {
     const short = phone || room;
@@ -104,7 +106,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
     [state.scenario],
   );
   const label = atlas.projection === 'conic' ? words.app.mapOfIndia : words.app.mapOf;
-  return (
+  const map = (
     <div className="map-place" ref={place} data-short={phone || undefined}>
       <MapStage
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
@@ -145,6 +147,12 @@ export function LiveMap({ of }: { readonly of?: string }) {
       {state.openingStep === null && <SignsNote short={phone || room} />}
       {state.openingStep === null && <LegendButton />}
     </div>
+  );
+  return (
+    <>
+      {map}
+      {blocks && <blocks.BlockStrip says={blocks.says} short={phone} />}
+    </>
   );
 }
 

@@ -21,6 +21,7 @@ import { AS_IMAGE } from '../../map/roles.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
+import { useBlocks } from './use-blocks.ts';
 import { dataTags, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
@@ -166,9 +167,11 @@ export function MapTraffic(props: TrafficProps) {
   // A small map of multi-step payments has no room to draw queues as boxes, so a long queue is shown as a text
   // badge.
   const queued = isSmall && isFlow ? [] : [...queues.keys()];
+  const blocks = useBlocks();
   const texts = [
     ...policyTags({ scenario, slice, mode }, system?.text, signs, isSmall),
     ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
+    ...(blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
   ].map((tag) => ({
     ...tag,
     host:

@@ -1,8 +1,9 @@
 import type { ServiceSettings } from '../../../engine/index.ts';
 import { freshId, withValue } from '../../../store/editor/edits.ts';
 import { withHosts, withoutService, withoutWallet } from '../../../store/editor/services.ts';
-import { CONSISTENCY_LEVEL_NAMES, MODES } from '../../../engine/index.ts';
-import { isVoted } from '../../../store/run/main-service.ts';
+import { CONSISTENCY_LEVEL_NAMES } from '../../../engine/index.ts';
+import { SERVICE_MODES } from '../../../engine/internal.ts';
+import { hasLevels } from '../../../store/run/main-service.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { useEditor, useMessagesAt } from './context.ts';
@@ -54,7 +55,7 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         wide
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={MODES.map((value) => ({ value, label: words.rules[value].choice }))}
+        options={SERVICE_MODES.map((value) => ({ value, label: words.rules[value].choice }))}
       />
       <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
       <PicksField
@@ -64,10 +65,10 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         chosen={settings.hosts}
         onChoose={(hosts) => editor.edit(null, (now) => withHosts(now, id, hosts))}
       />
-      {isVoted(settings.mode) && settings.switchable === true && (
+      {!hasLevels(settings.mode) && settings.switchable === true && (
         <p className="second">{text.noLevels}</p>
       )}
-      {(!isVoted(settings.mode) || settings.switchable === true) && (
+      {(hasLevels(settings.mode) || settings.switchable === true) && (
         <QuorumFields path={path} settings={settings} />
       )}
       <Wallets id={id} settings={settings} />

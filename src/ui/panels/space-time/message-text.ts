@@ -5,10 +5,16 @@ import type {
   ReplyMessage,
   Request,
 } from '../../../engine/index.ts';
-import type { HealthCheck, PaxosMessage } from '../../../engine/internal.ts';
+import type {
+  HealthCheck,
+  NakamotoMessage,
+  PaxosMessage,
+  TendermintMessage,
+} from '../../../engine/internal.ts';
 import type { DiagramMessageDetails, DiagramMessage } from '../../../store/jobs/diagram-store.ts';
 import { list } from '../../../i18n/format.ts';
 import { fibreName } from '../../../i18n/names.ts';
+import { shortHash } from '../../text/block-sentence.ts';
 import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
@@ -101,9 +107,12 @@ class PayloadDescriber {
     return text.says.reply({ ...this.ends, told: details });
   }
 
-  between(message: RaftMessage | DynamoMessage | HealthCheck): string {
+  between(
+    message: RaftMessage | DynamoMessage | HealthCheck | NakamotoMessage | TendermintMessage,
+  ): string {
     const { ends } = this;
     const { says: text } = this.tongue.says;
+    const { messages: blocks } = this.tongue.inside.blocks;
     switch (message.kind) {
       case 'health-check':
         return text.healthCheck(ends);
@@ -159,6 +168,25 @@ class PayloadDescriber {
       case 'paxos-commit':
       case 'paxos-commit-ack':
         return this.paxos(message);
+      case 'transaction':
+        return blocks.transaction({ ...ends, what: this.what(message.request.id) });
+      case 'blocks':
+        return blocks.blocks({
+          ...ends,
+          first: message.blocks[0]!.height,
+          last: message.blocks.at(-1)!.height,
+        });
+      case 'tip':
+      case 'gossip':
+        return blocks[message.kind]({ ...ends, height: message.height });
+      case 'get-blocks':
+      case 'commit':
+        return blocks[message.kind](ends);
+      case 'proposal':
+        return blocks.proposal({ ...ends, ...message, hash: shortHash(message.block.id) });
+      case 'prevote':
+      case 'precommit':
+        return blocks[message.kind]({ ...ends, ...message, hash: shortHash(message.value) });
     }
   }
 

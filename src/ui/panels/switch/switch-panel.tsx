@@ -44,7 +44,7 @@ export function SwitchPanel() {
           <ModeIcon mode={mode} />
           <span>
             <b>{text.to({ rule: rules[mode].term })}</b>
-            <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode][language]}</small>
+            <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode]?.[language]}</small>
           </span>
         </button>
       ))}

@@ -4,7 +4,7 @@
  */
 import { hasPolicy, isSerial } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { isVoted } from '../../../store/run/main-service.ts';
+import { hasLevels } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../engine/index.ts';
 import { pushRunEntry } from '../../../store/app/browser-history.ts';
@@ -38,7 +38,7 @@ function Tunable() {
   const text = useTunableWords();
   const tuner = useTuner();
   const adapts = useApp(({ scenario }) => hasPolicy(focusOf(scenario).settings));
-  if (tuner === null || isVoted(tuner.tunable.rule)) {
+  if (tuner === null || !hasLevels(tuner.tunable.rule)) {
     return (
       <Panel title={text.title}>
         <p>{text.locked}</p>

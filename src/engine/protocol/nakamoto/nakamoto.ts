@@ -1,0 +1,304 @@
+/**
+ * The longest chain, after section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008). Numbered
+ * comments quote its steps. Proof of work is a timer with an exponential delay, and every miner is honest.
+ */
+import type {
+  Branches,
+  Input,
+  MessageClass,
+  Micros,
+  OperationId,
+  Out,
+  Protocol,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../../model.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import {
+  GENESIS,
+  HEADER_BYTES,
+  REQUEST_BYTES,
+  bytesOfBlocks,
+  requestIdsIn,
+  walletsView,
+} from '../state-machine/blocks.ts';
+import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
+import type { NakamotoMessage, NakamotoNote, NakamotoTimer } from './messages.ts';
+
+export interface NakamotoConfig {
+  readonly replicas: readonly ReplicaId[];
+  readonly wallets: Wallets;
+  /** The mean time between blocks, of all replicas together and of this one. */
+  readonly blockInterval: Micros;
+  readonly ownInterval: Micros;
+  readonly confirmations: number;
+  readonly heartbeat: Micros;
+}
+
+export interface NakamotoState {
+  readonly self: ReplicaId;
+  readonly config: NakamotoConfig;
+  /** Every block that it knows, on its chain or not. It knows the parent of each. */
+  readonly blocks: Map<BlockId, LedgerBlock>;
+  /** The longest chain, by height. Its entries are never mutated. */
+  readonly chain: Applied[];
+  /** The requests in that chain, each with its block's height and its result. */
+  readonly included: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
+  /** The requests that wait for a block. */
+  readonly mempool: Map<OperationId, Request>;
+  /** The requests whose clients wait for this replica's answer. */
+  readonly asked: Set<OperationId>;
+  mined: number;
+}
+
+interface Types {
+  State: NakamotoState;
+  Config: NakamotoConfig;
+  Record: { readonly kind: 'block'; readonly block: LedgerBlock };
+  Timer: NakamotoTimer;
+  Message: NakamotoMessage;
+  Note: NakamotoNote;
+}
+
+const tipOf = ({ chain }: NakamotoState): Applied => chain.at(-1)!;
+
+/** The newest block with enough confirmations. A block is its own first confirmation. */
+export const confirmedIn = ({ chain, config }: NakamotoState): Applied =>
+  chain[Math.max(0, chain.length - config.confirmations)]!;
+
+export const isOnChain = ({ chain }: NakamotoState, block: LedgerBlock): boolean =>
+  chain[block.height]?.block.id === block.id;
+
+function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, out: Out<Types>) {
+  for (const peer of config.replicas) if (peer !== self) out.send(peer, message);
+}
+
+/** 3. "Each node works on finding a difficult proof-of-work." It has no memory, so a new tip does not restart it. */
+const work = ({ config }: NakamotoState, out: Out<Types>): void =>
+  out.setTimer('mine', 1, LIMITS.duration, config.ownInterval);
+
+/** 2. "Each node collects new transactions into a block", leaving out those whose money is already spent. */
+function mine(state: NakamotoState, out: Out<Types>): void {
+  const { wallets } = state.config;
+  const tip = tipOf(state);
+  const height = tip.block.height + 1;
+  const trial = wallets.clone(tip.wallets);
+  const requests = [...state.mempool.values()].filter(
+    (request) => wallets.apply(trial, request, height, 0).outcome === 'ok',
+  );
+  const id = (state.mined + 1) * LIMITS.hosts + state.self;
+  const block = { id, parent: tip.block.id, height, by: state.self, requests };
+  out.note({ kind: 'block-mined', height, requests: requests.length });
+  receive(state, [block], out);
+  // 4. "When a node finds a proof-of-work, it broadcasts the block to all nodes."
+  broadcast(state, { kind: 'blocks', blocks: [block] }, out);
+}
+
+function store(state: NakamotoState, block: LedgerBlock): void {
+  state.blocks.set(block.id, block);
+  if (block.by === state.self) state.mined++;
+}
+
+/**
+ * "Nodes always consider the longest chain to be the correct one"; of two as long, the one received first. The
+ * requests of the blocks that are left behind wait for a block again. Returns the number of those blocks.
+ */
+function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
+  const { chain, blocks, included, mempool, config } = state;
+  if (tip.height < chain.length) return 0;
+  const branch: LedgerBlock[] = [];
+  for (let block = tip; !isOnChain(state, block); block = blocks.get(block.parent)!)
+    branch.push(block);
+  const discarded = chain.splice(branch.at(-1)!.height);
+  for (const request of discarded.flatMap(({ block }) => block.requests)) {
+    included.delete(request.id);
+    mempool.set(request.id, request);
+  }
+  for (const block of branch.toReversed()) {
+    const { height, requests } = block;
+    const before = tipOf(state).wallets;
+    const wallets = requests.length === 0 ? before : config.wallets.clone(before);
+    for (const request of requests) {
+      const reply = config.wallets.apply(wallets, request, height, 0);
+      included.set(request.id, { height, reply });
+      mempool.delete(request.id);
+    }
+    chain.push({ block, wallets });
+  }
+  return discarded.length;
+}
+
+/** The refusal of a request that is valid neither at the tip nor at the confirmed block; otherwise null. */
+function refusalOf(state: NakamotoState, request: Request): Reply | null {
+  const { key } = request.op;
+  const replyAt = ({ wallets: { cells } }: Applied): Reply => {
+    const cell = cells.get(key);
+    const trial = { cells: new Map(cell && [[key, cell]]) };
+    return state.config.wallets.apply(trial, request, 0, 0);
+  };
+  if (replyAt(tipOf(state)).outcome === 'ok') return null;
+  const reply = replyAt(confirmedIn(state));
+  return reply.outcome === 'ok' ? null : reply;
+}
+
+function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Types>): void {
+  if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
+}
+
+/** Answers the requests that have enough confirmations, and drops those whose money the chain has spent. */
+function settle(state: NakamotoState, out: Out<Types>): void {
+  const confirmed = confirmedIn(state).block.height;
+  for (const id of state.asked) {
+    const found = state.included.get(id);
+    if (!found || found.height > confirmed) continue;
+    out.note({ kind: 'block-confirmed', height: found.height, id });
+    answer(state, id, found.reply, out);
+  }
+  for (const [id, request] of state.mempool) {
+    const refusal = refusalOf(state, request);
+    if (!refusal) continue;
+    state.mempool.delete(id);
+    out.note({ kind: 'block-conflict', id });
+    answer(state, id, refusal, out);
+  }
+}
+
+/** 6. "Nodes express their acceptance of the block by working on creating the next block in the chain." */
+function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<Types>): void {
+  const fresh = blocks.filter(({ id }) => !state.blocks.has(id));
+  const tip = fresh.at(-1);
+  if (!tip) return;
+  for (const block of fresh) {
+    store(state, block);
+    out.persist({ kind: 'block', block });
+  }
+  const discarded = followIfLonger(state, tip);
+  if (discarded > 0) out.note({ kind: 'block-reorg', height: tip.height, discarded });
+  settle(state, out);
+}
+
+/** "If a node does not receive a block, it will request it when it receives the next block." */
+function askForBlocks({ chain }: NakamotoState, peer: ReplicaId, out: Out<Types>): void {
+  const locator: BlockId[] = [];
+  for (let back = 1; back < chain.length; back *= 2) locator.push(chain.at(-back)!.block.id);
+  out.send(peer, { kind: 'get-blocks', locator });
+}
+
+function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage, out: Out<Types>) {
+  switch (message.kind) {
+    case 'transaction': {
+      const { request } = message;
+      if (!state.included.has(request.id)) state.mempool.set(request.id, request);
+      return;
+    }
+    case 'blocks':
+      if (state.blocks.has(message.blocks[0]!.parent)) receive(state, message.blocks, out);
+      else askForBlocks(state, from, out);
+      return;
+    case 'tip':
+      if (message.height > tipOf(state).block.height) askForBlocks(state, from, out);
+      return;
+    case 'get-blocks': {
+      const known = message.locator.flatMap((id) => state.blocks.get(id) ?? []);
+      const common = known.find((block) => isOnChain(state, block)) ?? GENESIS;
+      const blocks = state.chain.slice(common.height + 1).map(({ block }) => block);
+      if (blocks.length > 0) out.send(from, { kind: 'blocks', blocks });
+    }
+  }
+}
+
+function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
+  const { id, op } = request;
+  const isKnown = state.included.has(id) || state.mempool.has(id);
+  state.asked.add(id);
+  if (isKnown) return settle(state, out);
+  const { block, wallets } = confirmedIn(state);
+  const reply =
+    op.f === 'read' ? state.config.wallets.read(wallets, op) : refusalOf(state, request);
+  if (reply) {
+    out.note({ kind: 'block-read', height: block.height, id });
+    return answer(state, id, reply, out);
+  }
+  state.mempool.set(id, request);
+  // 1. "New transactions are broadcast to all nodes."
+  broadcast(state, { kind: 'transaction', request }, out);
+}
+
+function step(state: NakamotoState, input: Input<Types>, config: NakamotoConfig, out: Out<Types>) {
+  if (input.kind === 'invoke') invoke(state, input.request, out);
+  if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
+  if (input.kind === 'started') settle(state, out);
+  const timer = input.kind === 'timeout' && input.timer;
+  if (timer === 'mine') mine(state, out);
+  if (timer === 'mine' || input.kind === 'started') work(state, out);
+  if (timer === 'announce') broadcast(state, { kind: 'tip', height: state.chain.length - 1 }, out);
+  if (timer === 'announce' || input.kind === 'started')
+    out.setTimer('announce', config.heartbeat, config.heartbeat);
+}
+
+const CLASSES: Readonly<Record<NakamotoMessage['kind'], MessageClass>> = {
+  transaction: 'request',
+  blocks: 'copy',
+  tip: 'beat',
+  'get-blocks': 'repair',
+};
+
+const carries = (message: NakamotoMessage): OperationId[] =>
+  message.kind === 'blocks' ? requestIdsIn(message.blocks) : [];
+
+/** The chain that a replica which is down will recover: that of the first of its highest blocks. */
+function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
+  const blocks = new Map(journal.map(({ block }) => [block.id, block]));
+  const tip = [...blocks.values()].reduce((a, b) => (b.height > a.height ? b : a), GENESIS);
+  const chain: LedgerBlock[] = [];
+  for (let block = blocks.get(tip.id); block; block = blocks.get(block.parent)) chain.push(block);
+  return [GENESIS, ...chain.toReversed()];
+}
+
+const branches: Branches<Types> = {
+  // The shorter chain may yet overtake the longer, so all rank alike: a payment is lost once no chain has it.
+  rank: () => 1,
+  operations: ({ state, journal }, from) =>
+    requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
+};
+
+export const nakamotoProtocol: Protocol<Types> = {
+  name: 'nakamoto',
+  ...walletsView<Types>(confirmedIn, ({ config }) => config.replicas),
+  boot(self, config, journal) {
+    const state: NakamotoState = {
+      self,
+      config,
+      blocks: new Map([[GENESIS.id, GENESIS]]),
+      chain: [{ block: GENESIS, wallets: config.wallets.initial() }],
+      included: new Map(),
+      mempool: new Map(),
+      asked: new Set(),
+      mined: 0,
+    };
+    for (const { block } of journal) {
+      store(state, block);
+      followIfLonger(state, block);
+    }
+    return state;
+  },
+  step,
+  branches,
+  clone: (state) => ({
+    ...state,
+    blocks: new Map(state.blocks),
+    chain: state.chain.slice(),
+    included: new Map(state.included),
+    mempool: new Map(state.mempool),
+    asked: new Set(state.asked),
+  }),
+  bytes: (message) =>
+    message.kind === 'blocks'
+      ? bytesOfBlocks(message.blocks)
+      : HEADER_BYTES + (message.kind === 'transaction' ? REQUEST_BYTES : 0),
+  messageClass: ({ kind }) => CLASSES[kind],
+  carries,
+  serves: (message) =>
+    message.kind === 'transaction' ? message.request.id : (carries(message)[0] ?? 0),
+};

@@ -1,0 +1,101 @@
+import * as v from 'valibot';
+import { SECOND } from '../../model.ts';
+import { unknown } from '../../validation/checks.ts';
+import { id, integer, timer } from '../../validation/fields.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
+import {
+  allReplicas,
+  checkWalletsOnly,
+  inspectChain,
+  writtenVersions,
+} from '../state-machine/blocks.ts';
+import type { ChainInspection, ReplicaBlocks } from '../state-machine/blocks.ts';
+import { createRegisters } from '../state-machine/register.ts';
+import { NAKAMOTO_MODES } from './modes.ts';
+import { confirmedIn, isOnChain, nakamotoProtocol as protocol } from './nakamoto.ts';
+import type { NakamotoConfig, NakamotoState } from './nakamoto.ts';
+
+const CONFIRMATIONS_MAX = 1000;
+
+const schema = v.strictObject({
+  /** The mean time between blocks, of all replicas together. */
+  blockInterval: v.exactOptional(timer),
+  /** A payment is answered once its block is this deep, counting that block. */
+  confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
+  /** Relative mining power by host; 1 for a host that is not listed. */
+  hashPower: v.exactOptional(v.record(id, integer(1, LIMITS.weight))),
+  /** How often a replica announces its height. */
+  heartbeat: v.exactOptional(timer),
+});
+type Settings = v.InferOutput<typeof schema>;
+
+const settingsIn = ({ settings }: ProtocolSetup): Required<Settings> => ({
+  blockInterval: 2 * SECOND,
+  confirmations: 6,
+  hashPower: {},
+  heartbeat: SECOND,
+  ...settings,
+});
+
+function configsOf(setup: ProtocolSetup): NakamotoConfig[] {
+  const { hashPower, ...timing } = settingsIn(setup);
+  const powers = setup.hosts.map((host) => (Object.hasOwn(hashPower, host) ? hashPower[host]! : 1));
+  const total = powers.reduce((sum, power) => sum + power);
+  const common = { replicas: allReplicas(setup), wallets: createRegisters(setup.initial) };
+  return powers.map((power) => ({
+    ...common,
+    ...timing,
+    ownInterval: (timing.blockInterval * total) / power,
+  }));
+}
+
+function blocksOf(state: NakamotoState): ReplicaBlocks {
+  return {
+    chain: state.chain.map(({ block }) => block),
+    others: [...state.blocks.values()].filter((block) => !isOnChain(state, block)),
+    confirmed: confirmedIn(state).block.height,
+  };
+}
+
+export interface NakamotoInspection extends ChainInspection {
+  readonly protocol: 'nakamoto';
+  readonly confirmed: number;
+  /** The number of blocks that it knows and that are not on its chain. */
+  readonly stale: number;
+}
+
+function inspect(state: NakamotoState): NakamotoInspection {
+  const { chain, others, confirmed } = blocksOf(state);
+  const shown = inspectChain(chain, state.mempool.size);
+  return { protocol: 'nakamoto', ...shown, confirmed, stale: others.length };
+}
+
+/** Two chains of one height wait for the next block. It takes longer than this many intervals once in a million. */
+const INTERVALS = 14;
+
+export const nakamoto = {
+  name: protocol.name,
+  agreesBy: protocol.agreesBy,
+  modes: NAKAMOTO_MODES,
+  settings: schema,
+  check: (setup, service) => {
+    const stranger = Object.keys(settingsIn(setup).hashPower).find(
+      (host) => !setup.hosts.includes(host),
+    );
+    return stranger === undefined
+      ? checkWalletsOnly(setup, service)
+      : unknown('service-host', stranger, `${service}.nakamoto.hashPower.${stranger}`);
+  },
+  originals: [],
+  build: (setup) => ({ protocol, configs: configsOf(setup), syncInterval: 0 }),
+  inside: (state) => inspect(state as NakamotoState),
+  blocks: (state) => blocksOf(state as NakamotoState),
+  keepers: allReplicas,
+  deciders: allReplicas,
+  powers: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
+  readsAlone: () => true,
+  heartbeat: (setup) => Math.min(settingsIn(setup).heartbeat, settingsIn(setup).blockInterval),
+  settles: (setup) => settingsIn(setup).heartbeat + INTERVALS * settingsIn(setup).blockInterval,
+  leave: ({ state }) => writtenVersions(protocol.versions(state as NakamotoState)),
+} satisfies ProtocolRecord<Settings>;

@@ -1,0 +1,118 @@
+/** What the protocols that order requests in blocks have in common: the wallets after a chain of them. */
+import { INITIAL } from '../../model.ts';
+import type {
+  HeldVersion,
+  Key,
+  OperationId,
+  Protocol,
+  ProtocolTypes,
+  ReplicaId,
+  Request,
+  StateMachine,
+} from '../../model.ts';
+import { fieldConflict } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import type { LedgerBlock } from '../blocks.ts';
+import type { ProtocolSetup, ReplicaInspection } from '../record.ts';
+import type { RegisterMachineState } from './register.ts';
+
+export type { LedgerBlock, BlockId, ReplicaBlocks, VoteTally } from '../blocks.ts';
+
+export const GENESIS: LedgerBlock = { id: 0, parent: -1, height: 0, by: -1, requests: [] };
+
+/** A replica passes on a client's request, so that any replica can put it into a block. */
+export interface Transaction {
+  readonly kind: 'transaction';
+  readonly request: Request;
+}
+
+export type Wallets = StateMachine<RegisterMachineState>;
+
+/** The wallets after `block` and all its ancestors. */
+export interface Applied {
+  readonly block: LedgerBlock;
+  readonly wallets: RegisterMachineState;
+}
+
+export const requestIdsIn = (blocks: readonly LedgerBlock[]): OperationId[] =>
+  blocks.flatMap(({ requests }) => requests.map(({ id }) => id));
+
+/** Modelled sizes: a message or a block's header, and one request. */
+export const HEADER_BYTES = 96;
+export const REQUEST_BYTES = 64;
+export const bytesOfBlocks = (blocks: readonly LedgerBlock[]): number =>
+  blocks.reduce((sum, { requests }) => sum + HEADER_BYTES + REQUEST_BYTES * requests.length, 0);
+
+export interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
+  readonly requests: readonly OperationId[];
+}
+
+export interface ChainInspection extends ReplicaInspection {
+  /** The newest blocks of its chain, newest first. */
+  readonly blocks: readonly InspectedBlock[];
+  /** The number of requests that wait for a block. */
+  readonly mempool: number;
+}
+
+const BLOCKS_SHOWN = 12;
+const REQUESTS_SHOWN = 3;
+
+export function inspectChain(
+  chain: readonly LedgerBlock[],
+  mempool: number,
+): Omit<ChainInspection, 'protocol'> {
+  const blocks = chain
+    .slice(Math.max(1, chain.length - BLOCKS_SHOWN))
+    .map((block) => ({ ...block, requests: requestIdsIn([block]) }))
+    .toReversed();
+  const operations = blocks.flatMap(({ requests }) => requests.slice(0, REQUESTS_SHOWN));
+  return { blocks, mempool, operations };
+}
+
+/**
+ * The members of `Protocol` that the measures read, given the block up to which a replica has answered clients.
+ * Every key is stamped with that block, so the longest chain holds the newest version of each.
+ */
+export function walletsView<T extends ProtocolTypes>(
+  confirmedIn: (state: T['State']) => Applied,
+  replicasIn: (state: T['State']) => readonly ReplicaId[],
+) {
+  const versionOf = (state: T['State'], key: Key): HeldVersion | undefined => {
+    const { block, wallets } = confirmedIn(state);
+    const cell = wallets.cells.get(key);
+    return cell && { key, value: cell.value, stamp: [block.height, block.id] };
+  };
+  return {
+    agreesBy: 'blocks',
+    facts: (state) => {
+      const { height } = confirmedIn(state).block;
+      const indexes = { commitIndex: height, lastApplied: height, lastLogIndex: height };
+      return { role: 'member', term: 0, ...indexes, hints: 0 };
+    },
+    responsible: () => true,
+    deciders: (state) => ({ groups: [replicasIn(state)], since: 0 }),
+    held: (state, key) =>
+      confirmedIn(state).wallets.cells.get(key)?.value ?? { id: INITIAL, data: null },
+    versionOf,
+    versions: (state) =>
+      [...confirmedIn(state).wallets.cells.keys()].map((key) => versionOf(state, key)!),
+    hintsFor: () => [],
+  } satisfies Partial<Protocol<T>>;
+}
+
+export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
+
+/** Blocks hold wallets only: the other kinds of data merge, or call other services through a leader. */
+export function checkWalletsOnly(
+  { initial, kindOf }: ProtocolSetup,
+  service: string,
+): ValidationFailure | null {
+  const isWallets = Object.keys(initial).every((key) => kindOf(key).name === 'wallet');
+  return isWallets ? null : fieldConflict(`${service}.mode`, 'wallets-only', `${service}.keys`);
+}
+
+/** The written wallets, for the next protocol at a mode switch. Their stamps order below every clock's. */
+export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
+  versions
+    .filter(({ value }) => value.id !== INITIAL)
+    .map((version) => ({ ...version, stamp: [1, version.stamp[0]] }));

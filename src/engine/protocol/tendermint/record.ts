@@ -1,0 +1,142 @@
+import * as v from 'valibot';
+import { SECOND } from '../../model.ts';
+import type { ReplicaId } from '../../model.ts';
+import { checkIds } from '../../validation/checks.ts';
+import { id, listSchema, timer } from '../../validation/fields.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import { refused } from '../../validation/problem.ts';
+import { replicasOn } from '../record.ts';
+import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
+import {
+  allReplicas,
+  checkWalletsOnly,
+  inspectChain,
+  writtenVersions,
+} from '../state-machine/blocks.ts';
+import type { ChainInspection, ReplicaBlocks, VoteTally } from '../state-machine/blocks.ts';
+import { createRegisters } from '../state-machine/register.ts';
+import type { Vote } from './messages.ts';
+import { TENDERMINT_MODES } from './modes.ts';
+import {
+  TENDERMINT_BUGS,
+  heightOf,
+  isByzantine,
+  proposerOf,
+  quorumAmong,
+  quorumOf,
+  votesFor,
+} from './state.ts';
+import type { Consensus, TendermintConfig, TendermintState } from './state.ts';
+import { tendermintProtocol as protocol } from './tendermint.ts';
+
+/** Every replica sends each vote to every other, so the work per block grows with the cube of their number. */
+const REPLICAS_MAX = 16;
+
+const schema = v.strictObject({
+  /** Each timeout of round 0, and how much longer it is in each further round. */
+  timeout: v.exactOptional(timer),
+  timeoutDelta: v.exactOptional(timer),
+  /** How often a replica sends its message log to the others. */
+  heartbeat: v.exactOptional(timer),
+  /** The hosts whose replicas equivocate. */
+  byzantine: v.exactOptional(listSchema(id, LIMITS.hosts)),
+  bug: v.exactOptional(v.picklist(TENDERMINT_BUGS)),
+});
+export type TendermintSettings = v.InferOutput<typeof schema>;
+
+const settingsIn = ({ settings }: ProtocolSetup) => ({
+  timeout: 300_000,
+  timeoutDelta: 100_000,
+  heartbeat: SECOND,
+  byzantine: [],
+  ...(settings as TendermintSettings),
+});
+
+function configOf(setup: ProtocolSetup): TendermintConfig {
+  const settings = settingsIn(setup);
+  return {
+    ...settings,
+    replicas: allReplicas(setup),
+    wallets: createRegisters(setup.initial),
+    byzantine: replicasOn(setup.hosts, settings.byzantine),
+  };
+}
+
+/** The most votes for one value, nil included, in the step that the replica waits in. */
+function tallyOf(state: TendermintState): VoteTally {
+  const step = state.step === 'precommit' ? 'precommit' : 'prevote';
+  const counts = state.log.map((one) =>
+    one.kind === step ? votesFor(state, step, state.round, one.value).length : 0,
+  );
+  return { step, have: Math.max(0, ...counts), need: quorumOf(state) };
+}
+
+const blocksOf = (state: TendermintState): ReplicaBlocks => ({
+  chain: state.decisions.map(({ block }) => block),
+  others: [],
+  confirmed: state.block.height,
+  ...(state.round >= 0 && { tally: tallyOf(state) }),
+  ...(isByzantine(state) && { isByzantine: true }),
+});
+
+export interface TendermintInspection extends ChainInspection, Omit<Consensus, 'log'> {
+  readonly protocol: 'tendermint';
+  readonly height: number;
+  readonly proposer: ReplicaId;
+  readonly quorum: number;
+  readonly isByzantine: boolean;
+  /** The votes of its current round. */
+  readonly votes: readonly Vote[];
+}
+
+function inspect(state: TendermintState): TendermintInspection {
+  const { round, step, locked, valid, log, mempool } = state;
+  const height = heightOf(state);
+  return {
+    protocol: 'tendermint',
+    ...inspectChain(blocksOf(state).chain, mempool.size),
+    height,
+    round,
+    step,
+    locked,
+    valid,
+    proposer: proposerOf(state, height, Math.max(0, round)),
+    quorum: quorumOf(state),
+    isByzantine: isByzantine(state),
+    votes: log.filter((one): one is Vote => one.kind !== 'proposal' && one.round === round),
+  };
+}
+
+export const tendermint = {
+  name: protocol.name,
+  agreesBy: protocol.agreesBy,
+  modes: TENDERMINT_MODES,
+  settings: schema,
+  check: (setup, service) => {
+    const { hosts } = setup;
+    if (hosts.length > REPLICAS_MAX)
+      return refused('too-large', `${service}.hosts`, { limit: REPLICAS_MAX, of: 'items' });
+    const path = `${service}.tendermint.byzantine`;
+    return (
+      checkIds(settingsIn(setup).byzantine, new Set(hosts), 'service-host', path) ??
+      checkWalletsOnly(setup, service)
+    );
+  },
+  originals: [],
+  build: (setup) => {
+    const config = configOf(setup);
+    return { protocol, configs: setup.hosts.map(() => config), syncInterval: 0 };
+  },
+  inside: (state) => inspect(state as TendermintState),
+  blocks: (state) => blocksOf(state as TendermintState),
+  keepers: allReplicas,
+  deciders: allReplicas,
+  powers: ({ hosts }, _key, joined) => {
+    const decides = joined.length >= quorumAmong(hosts.length);
+    return joined.map(() => ({ read: decides, write: decides }));
+  },
+  heartbeat: (setup) => settingsIn(setup).heartbeat,
+  // A replica that is behind says so at its next heartbeat, and gets all that it lacks in one message.
+  settles: (setup) => 2 * settingsIn(setup).heartbeat,
+  leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
+} satisfies ProtocolRecord<TendermintSettings>;

@@ -1,0 +1,140 @@
+/** A Tendermint replica's state, and the questions that the algorithm asks of its message log. */
+import { mix32 } from '../../causality/hash.ts';
+import { clientOf } from '../../model.ts';
+import type { Micros, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
+import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
+import type {
+  BlockProposal,
+  Signed,
+  TendermintMessage,
+  TendermintNote,
+  TendermintTimer,
+  Vote,
+} from './messages.ts';
+
+/** Each is a one-line deviation, off by default. */
+export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-majority'] as const;
+export type TendermintBug = (typeof TENDERMINT_BUGS)[number];
+
+export interface TendermintConfig {
+  readonly replicas: readonly ReplicaId[];
+  readonly wallets: Wallets;
+  /** Each timeout of round r is `timeout + r * timeoutDelta`. */
+  readonly timeout: Micros;
+  readonly timeoutDelta: Micros;
+  readonly heartbeat: Micros;
+  /** The replicas that equivocate. They know each other; a correct replica only looks for itself here. */
+  readonly byzantine: readonly ReplicaId[];
+  readonly bug?: TendermintBug;
+}
+
+interface BlockInRound {
+  readonly block: LedgerBlock;
+  readonly round: number;
+}
+
+/** The variables of one height (lines 3 to 9). They are written to disk before each message that is signed. */
+export interface Consensus {
+  /** -1 while no request waits and nobody else has begun this height. */
+  round: number;
+  step: 'propose' | 'prevote' | 'precommit';
+  locked: BlockInRound | null;
+  valid: BlockInRound | null;
+  /** The messages of this height. Replaced, never mutated. */
+  log: readonly Signed[];
+}
+
+export interface DecidedBlock {
+  readonly block: LedgerBlock;
+  /** The proposal and the precommits that decided it. */
+  readonly proof: readonly Signed[];
+}
+
+export interface TendermintState extends Consensus, Applied {
+  readonly self: ReplicaId;
+  readonly config: TendermintConfig;
+  /** By height, from the genesis block. `block` is the last of them. */
+  readonly decisions: DecidedBlock[];
+  block: LedgerBlock;
+  /** The result of every request in a decided block. */
+  readonly replies: Map<OperationId, Reply>;
+  /** The requests that wait for a block. */
+  readonly mempool: Map<OperationId, Request>;
+  /** The requests whose clients wait for this replica's answer. */
+  readonly asked: Set<OperationId>;
+  /** Messages of the next height, from replicas that decided sooner. */
+  early: readonly Signed[];
+  /** The timeouts that were scheduled in this round: the paper's "for the first time". */
+  scheduled: readonly TendermintTimer[];
+  /** The replicas heard from in this heartbeat interval and the one before. Only an injected bug reads them. */
+  heard: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
+}
+
+export interface TendermintTypes {
+  State: TendermintState;
+  Config: TendermintConfig;
+  Record:
+    | { readonly kind: 'signed'; readonly consensus: Readonly<Consensus> }
+    | { readonly kind: 'decided'; readonly decision: DecidedBlock };
+  Timer: TendermintTimer;
+  Message: TendermintMessage;
+  Note: TendermintNote;
+}
+export type TendermintOut = Out<TendermintTypes>;
+
+export const heightOf = (state: TendermintState): number => state.block.height + 1;
+
+export const isByzantine = ({ config, self }: TendermintState): boolean =>
+  config.byzantine.includes(self);
+
+/** f: the most Byzantine replicas that n replicas tolerate. */
+export const toleratedOf = (n: number): number => Math.floor((n - 1) / 3);
+
+/** More than two thirds, which is 2f + 1 of 3f + 1. Any two such sets share a correct replica. */
+export const quorumAmong = (n: number): number => Math.floor((2 * n) / 3) + 1;
+
+export function quorumOf({ config: { replicas, bug }, heard, self }: TendermintState): number {
+  if (bug === 'plain-majority') return Math.floor(replicas.length / 2) + 1;
+  if (bug === 'votes-of-reachable') return quorumAmong(new Set([self, ...heard.flat()]).size);
+  return quorumAmong(replicas.length);
+}
+
+export const proposerOf = ({ config }: TendermintState, height: number, round: number): ReplicaId =>
+  (height - 1 + round) % config.replicas.length;
+
+/** A block on top of the last decided one. Its id is a hash of its content. */
+export function blockOf(state: TendermintState, requests: readonly Request[]): LedgerBlock {
+  const { block: parent, self: by } = state;
+  const content = [by, ...requests.flatMap(({ id }) => [clientOf(id), id])];
+  const id = content.reduce((hash, part) => mix32(mix32(hash + 1) ^ part), parent.id);
+  return { id, parent: parent.id, height: parent.height + 1, by, requests };
+}
+
+/** The paper's valid(v): the block continues this chain, and repeats none of its requests. */
+export const isValid = (state: TendermintState, { parent, requests }: LedgerBlock): boolean =>
+  parent === state.block.id && requests.every(({ id }) => !state.replies.has(id));
+
+const valueIn = (message: Signed): BlockId | null =>
+  message.kind === 'proposal' ? message.block.id : message.value;
+
+export const isSameMessage = (a: Signed, b: Signed): boolean =>
+  a.by === b.by && a.round === b.round && a.kind === b.kind && valueIn(a) === valueIn(b);
+
+export const proposalsIn = ({ log }: TendermintState): BlockProposal[] =>
+  log.filter((message) => message.kind === 'proposal');
+
+/** The votes of a round for one value. No replica has two of them, since the log holds no message twice. */
+export const votesFor = (
+  { log }: TendermintState,
+  kind: Vote['kind'],
+  round: number,
+  value: BlockId | null,
+): Signed[] => log.filter((one) => one.round === round && one.kind === kind && one.value === value);
+
+/** How many replicas sent something in a round; with `kind`, a vote of that kind for any value. */
+export function sendersIn({ log }: TendermintState, round: number, kind?: Vote['kind']): number {
+  const senders = new Set<ReplicaId>();
+  for (const one of log)
+    if (one.round === round && (kind ?? one.kind) === one.kind) senders.add(one.by);
+  return senders.size;
+}

@@ -1,0 +1,151 @@
+/**
+ * Tendermint as a protocol: clients, restarts and gossip around the algorithm in consensus.ts. The paper assumes that
+ * what one correct replica receives reaches all others in the end. Here messages are lost, so each replica sends its
+ * message log to all others at every heartbeat.
+ */
+import type { Input, MessageClass, Protocol, ReplicaId, Request } from '../../model.ts';
+import {
+  GENESIS,
+  HEADER_BYTES,
+  REQUEST_BYTES,
+  bytesOfBlocks,
+  requestIdsIn,
+  walletsView,
+} from '../state-machine/blocks.ts';
+import type { LedgerBlock } from '../state-machine/blocks.ts';
+import { echoVotes } from './byzantine.ts';
+import {
+  NEW_HEIGHT,
+  applyDecision,
+  applyRules,
+  catchUp,
+  logMessage,
+  onTimeout,
+  schedule,
+} from './consensus.ts';
+import type { Signed, TendermintMessage } from './messages.ts';
+import { heightOf, isByzantine } from './state.ts';
+import type { TendermintOut, TendermintState, TendermintTypes } from './state.ts';
+
+function sendToOthers(
+  state: TendermintState,
+  message: TendermintMessage,
+  out: TendermintOut,
+): void {
+  for (const peer of state.config.replicas) if (peer !== state.self) out.send(peer, message);
+}
+
+function addToMempool(state: TendermintState, request: Request): void {
+  if (!state.replies.has(request.id)) state.mempool.set(request.id, request);
+}
+
+/** Reads go into a block like writes, which makes them linearizable. */
+function invoke(state: TendermintState, request: Request, out: TendermintOut): void {
+  const reply = state.replies.get(request.id);
+  if (reply) return out.respond(request.id, reply);
+  state.asked.add(request.id);
+  addToMempool(state, request);
+  sendToOthers(state, { kind: 'transaction', request }, out);
+}
+
+function gossip(state: TendermintState, out: TendermintOut): void {
+  const log = isByzantine(state) ? [] : state.log;
+  const requests = [...state.asked].map((id) => state.mempool.get(id)!);
+  sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
+  state.heard = [[], state.heard[0]];
+}
+
+const signedIn = (message: TendermintMessage): readonly Signed[] =>
+  message.kind === 'transaction' ? [] : 'log' in message ? message.log : [message];
+
+function deliver(
+  state: TendermintState,
+  from: ReplicaId,
+  message: TendermintMessage,
+  out: TendermintOut,
+): void {
+  const [now, before] = state.heard;
+  if (!now.includes(from)) state.heard = [[...now, from], before];
+  if (message.kind === 'transaction') return addToMempool(state, message.request);
+  if (message.kind === 'commit') return catchUp(state, message.log, out);
+  for (const signed of signedIn(message)) logMessage(state, signed);
+  if (isByzantine(state)) echoVotes(state, from, signedIn(message), out);
+  if (message.kind !== 'gossip') return;
+  for (const request of message.requests) addToMempool(state, request);
+  const log = state.decisions.slice(message.height).flatMap(({ proof }) => proof);
+  if (log.length > 0 && !isByzantine(state)) out.send(from, { kind: 'commit', log });
+}
+
+function step(state: TendermintState, input: Input<TendermintTypes>, out: TendermintOut): void {
+  const { heartbeat } = state.config;
+  const isBeat = input.kind === 'timeout' && input.timer === 'gossip';
+  if (input.kind === 'invoke') invoke(state, input.request, out);
+  else if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
+  else if (isBeat) gossip(state, out);
+  else if (input.kind === 'timeout') onTimeout(state, input.timer, out);
+  else if (input.kind === 'started' && state.round >= 0) schedule(state, 'propose', out);
+  if (isBeat || input.kind === 'started') out.setTimer('gossip', heartbeat, heartbeat);
+  applyRules(state, out);
+}
+
+const CLASSES: Readonly<Record<TendermintMessage['kind'], MessageClass>> = {
+  transaction: 'request',
+  proposal: 'copy',
+  prevote: 'vote',
+  precommit: 'vote',
+  gossip: 'beat',
+  commit: 'repair',
+};
+
+const blocksIn = (message: TendermintMessage): LedgerBlock[] =>
+  signedIn(message).flatMap((one) => (one.kind === 'proposal' ? [one.block] : []));
+
+export const tendermintProtocol: Protocol<TendermintTypes> = {
+  name: 'tendermint',
+  ...walletsView<TendermintTypes>(
+    (state) => state,
+    ({ config }) => config.replicas,
+  ),
+  boot(self, config, journal) {
+    const state: TendermintState = {
+      self,
+      config,
+      ...NEW_HEIGHT,
+      decisions: [{ block: GENESIS, proof: [] }],
+      block: GENESIS,
+      wallets: config.wallets.initial(),
+      replies: new Map(),
+      mempool: new Map(),
+      asked: new Set(),
+      early: [],
+      scheduled: [],
+      heard: [config.replicas, []],
+    };
+    for (const record of journal) {
+      if (record.kind === 'decided') applyDecision(state, record.decision);
+      else Object.assign(state, record.consensus);
+    }
+    return state;
+  },
+  step: (state, input, _config, out) => step(state, input, out),
+  clone: (state) => ({
+    ...state,
+    decisions: state.decisions.slice(),
+    wallets: state.config.wallets.clone(state.wallets),
+    replies: new Map(state.replies),
+    mempool: new Map(state.mempool),
+    asked: new Set(state.asked),
+  }),
+  bytes: (message) =>
+    HEADER_BYTES * Math.max(1, signedIn(message).length) +
+    bytesOfBlocks(blocksIn(message)) +
+    REQUEST_BYTES *
+      ('requests' in message ? message.requests.length : Number('request' in message)),
+  messageClass: ({ kind }) => CLASSES[kind],
+  carries: (message) => (message.kind === 'proposal' ? requestIdsIn([message.block]) : []),
+  serves: (message) => {
+    if (message.kind === 'transaction') return message.request.id;
+    if (message.kind === 'proposal') return message.block.requests[0]?.id ?? 0;
+    return 'serves' in message ? message.serves : 0;
+  },
+};

@@ -1,0 +1,12 @@
+import type { Simulation } from '../scenario/simulation.ts';
+
+/** Counts the blocks that a service's running replicas know, without the genesis block. */
+export function countBlocks(run: Simulation, service: string, forked?: boolean): number | null {
+  const replicas = [...run.blocks(service).values()];
+  if (replicas.length === 0) return null;
+  const known = replicas.flatMap(({ chain, others }) => [...chain, ...others]);
+  const all = new Set(known.map(({ id }) => id)).size - 1;
+  const longest = Math.max(...replicas.map(({ chain }) => chain.length - 1));
+  if (forked === undefined) return all;
+  return forked ? all - longest : longest;
+}

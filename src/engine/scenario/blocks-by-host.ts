@@ -1,0 +1,18 @@
+import { protocolNamed } from './plain-parts.ts';
+import type { EngineParts } from './plain-parts.ts';
+import type { Simulation } from './simulation.ts';
+
+/** Implements `Simulation.blocks`. */
+export function blocksByHost(
+  { scenario: { services, hosts }, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
+  parts: EngineParts,
+  id: string,
+): ReturnType<Simulation['blocks']> {
+  const index = Object.keys(services).indexOf(id);
+  return new Map(
+    replicas.flatMap(({ service, host, protocol, state }) => {
+      const { blocks } = protocolNamed(parts, protocol.name);
+      return service === index && state && blocks ? [[hosts[host]!.id, blocks(state)]] : [];
+    }),
+  );
+}

@@ -1,0 +1,81 @@
+/** Random runs of the protocols that agree on blocks, and the check of a chain that they share. */
+import { SECOND } from '../model.ts';
+import type { Key, Micros, OperationId } from '../model.ts';
+import type { LedgerBlock } from '../protocol/blocks.ts';
+import type { ClientSettings, Scenario, ServiceSettings } from '../scenario/types.ts';
+import type { Dice } from './dice.ts';
+
+/** Low enough that many payments compete for the last rupees. */
+const BALANCE = 40;
+/** Time for several rounds with a Byzantine proposer, or for many more blocks than a payment waits for. */
+const PATIENCE = 8 * SECOND;
+
+/**
+ * Replaces a drawn run's service and thins out its requests, since each costs a block. After the recovery each client
+ * asks once more, with time to be answered.
+ */
+export function withBlocks(
+  scenario: Scenario,
+  own: Partial<ServiceSettings>,
+  dice: Dice,
+  [repairedAt, recoveredAt]: readonly [Micros, Micros],
+): Scenario {
+  const { mode, hosts, initial } = scenario.services['main']!;
+  const keys = Object.keys(initial).slice(0, dice.between(1, 2));
+  const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
+    const { blind: _, removeShare: __, ...drawn } = client.workload!;
+    // One client deposits, so that a declined payment could succeed if it were applied again.
+    const workload = {
+      ...drawn,
+      keys,
+      readShare: 0.2,
+      ...(index === 0 && { change: 'add' as const }),
+    };
+    const during = { gapMin: 4 * SECOND, gapMax: 8 * SECOND, end: repairedAt };
+    const once = { start: recoveredAt, end: recoveredAt + SECOND, gapMin: SECOND, gapMax: SECOND };
+    return [
+      { ...client, deadline: 3 * SECOND, workload: { ...workload, ...during } },
+      {
+        ...client,
+        id: `${client.id}-after`,
+        deadline: PATIENCE,
+        workload: { ...workload, ...once },
+      },
+    ];
+  });
+  const balances = Object.fromEntries(keys.map((key) => [key, BALANCE]));
+  const main = { mode, hosts, initial: balances, ...own };
+  const drawn = { ...scenario, services: { main }, clients };
+  return dice.chance(50) ? withLosses(drawn, dice.between(5, 30) / 100) : drawn;
+}
+
+/**
+ * Every link loses this share of its messages, until the repair. A block takes milliseconds, so other faults rarely
+ * begin between its votes.
+ */
+function withLosses(scenario: Scenario, share: number): Scenario {
+  const losses = scenario.fibres.map(
+    ({ id }) => ({ kind: 'set', at: 1, path: `fibres.${id}.loss`, value: share }) as const,
+  );
+  return { ...scenario, transport: 'datagram', timeline: [...losses, ...scenario.timeline] };
+}
+
+/**
+ * The balances after a chain, computed without the state machine. A payment that does not fit is declined, and counted
+ * in `overspent`. Null if the chain holds a request twice.
+ */
+export function replayChain(chain: readonly LedgerBlock[], initial: Readonly<Record<Key, number>>) {
+  const balances = new Map(Object.entries(initial));
+  const seen = new Set<OperationId>();
+  let overspent = 0;
+  for (const { id, op } of chain.flatMap(({ requests }) => requests)) {
+    if (seen.has(id)) return null;
+    seen.add(id);
+    if (op.f !== 'update' || op.change.kind === 'act') continue;
+    const { kind, amount } = op.change;
+    const after = balances.get(op.key)! + (kind === 'add' ? amount : -amount);
+    if (after < 0) overspent++;
+    else balances.set(op.key, after);
+  }
+  return { balances, overspent };
+}

@@ -1,0 +1,61 @@
+/** What a longest chain guarantees. That a confirmed payment stays is not among it. */
+import type { Observer, ReplicaView } from '../../kernel/ports.ts';
+import type { Key } from '../../model.ts';
+import type { LedgerBlock } from '../../protocol/blocks.ts';
+import type { NakamotoState } from '../../protocol/nakamoto/nakamoto.ts';
+import { replayChain } from '../blocks.ts';
+import { answeredAfterRecovery } from '../property.ts';
+import type { SwarmProperty } from '../property.ts';
+
+/** Checks a replica's chain at each step that changes it, and adds the name of each violated property to `broken`. */
+export function observeNakamoto(
+  broken: Set<string>,
+  replicas: () => readonly ReplicaView[],
+  initial: Readonly<Record<Key, number>>,
+): Observer {
+  const tips = new Map<number, LedgerBlock>();
+  return {
+    clone: () => {
+      throw new Error('a random run is checked once, and has no branches');
+    },
+    crashed: (_now, slot) => void tips.delete(slot),
+    stepped(_now, slot) {
+      const { protocol, state } = replicas()[slot]!;
+      if (protocol.name !== 'nakamoto' || !state) return;
+      const { chain } = state as NakamotoState;
+      const [before, { block: tip, wallets }] = [tips.get(slot), chain.at(-1)!];
+      if (before === tip) return;
+      tips.set(slot, tip);
+      const blocks = chain.map(({ block }) => block);
+      const isLinked = blocks.slice(1).every(({ parent }, below) => parent === blocks[below]!.id);
+      if (!isLinked || (before && before.height >= tip.height)) broken.add('longer-chains-only');
+      const replayed = replayChain(blocks, initial);
+      const isSound =
+        replayed?.overspent === 0 &&
+        [...replayed.balances].every(([key, data]) => wallets.cells.get(key)?.value.data === data);
+      if (!isSound) broken.add('spent-once-in-a-chain');
+    },
+  };
+}
+
+/** Without faults, the chance that chains differ in more blocks than this is far below one in a million. */
+const UNSETTLED = 8;
+
+const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {
+  const chains = [...simulation.blocks('main').values()].map(({ chain }) => chain);
+  const height = Math.max(0, ...chains.map(({ length }) => length - 1 - UNSETTLED));
+  return new Set(chains.map((chain) => chain[height]?.id)).size === 1;
+};
+
+const property = (
+  name: string,
+  kind: SwarmProperty['kind'],
+  kept: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'nakamoto', kind, given: () => true, kept });
+
+export const NAKAMOTO_PROPERTIES: readonly SwarmProperty[] = [
+  property('spent-once-in-a-chain', 'safety'),
+  property('longer-chains-only', 'safety'),
+  property('common-prefix', 'liveness', shareAPrefix),
+  property('confirms-again', 'liveness', answeredAfterRecovery),
+];

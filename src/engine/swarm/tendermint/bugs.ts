@@ -1,0 +1,19 @@
+import type { TendermintBug } from '../../protocol/tendermint/state.ts';
+import { CALM } from '../bug.ts';
+import type { Bug, BugProfileOverrides } from '../bug.ts';
+import { DEFAULT_PROFILE } from '../profile.ts';
+
+const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
+  name,
+  protocol: 'tendermint',
+  promise: 'one-block-a-height',
+  profile: { ...DEFAULT_PROFILE, modes: ['bft'], ...aim, tendermint: { bug: name } },
+});
+
+export const TENDERMINT_BUG_CASES: readonly Bug[] = [
+  tendermint('votes-of-reachable', { weather: { cut: 40 } }),
+  // Lost votes are enough: one replica decides, and the others, of which one has locked that block, do not.
+  tendermint('lock-forgotten', { places: 4, weather: CALM }),
+  // Of four replicas, a majority is already more than two thirds.
+  tendermint('plain-majority', { places: 7, weather: { block: 20 } }),
+];

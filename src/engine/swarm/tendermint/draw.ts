@@ -1,0 +1,15 @@
+import type { TendermintSettings } from '../../protocol/tendermint/record.ts';
+import { toleratedOf } from '../../protocol/tendermint/state.ts';
+import type { Dice } from '../dice.ts';
+
+/** Most runs have all the f Byzantine replicas that are tolerated, and the others fewer. */
+export function drawTendermint(dice: Dice, hosts: readonly string[]): TendermintSettings {
+  const f = toleratedOf(hosts.length);
+  const left = [...hosts];
+  const byzantine = Array.from(
+    { length: dice.chance(80) ? f : dice.between(0, f) },
+    () => left.splice(dice.below(left.length), 1)[0]!,
+  );
+  // The shortest timeout is less than many a round takes, so rounds often overlap.
+  return { byzantine, timeout: dice.oneOf([20_000, 100_000, 300_000]) };
+}

@@ -1,0 +1,81 @@
+/** What Tendermint guarantees with at most f Byzantine replicas. Safety is checked at every step of a correct one. */
+import type { Observer, ReplicaView } from '../../kernel/ports.ts';
+import type { BlockId } from '../../protocol/blocks.ts';
+import type { TendermintMessage } from '../../protocol/tendermint/messages.ts';
+import { isByzantine, toleratedOf } from '../../protocol/tendermint/state.ts';
+import type { TendermintState } from '../../protocol/tendermint/state.ts';
+import { replayChain } from '../blocks.ts';
+import { answeredAfterRecovery } from '../property.ts';
+import type { SwarmConditions, SwarmProperty } from '../property.ts';
+
+/** Adds the name of each property that is violated to `broken`. */
+export function observeTendermint(
+  broken: Set<string>,
+  replicas: () => readonly ReplicaView[],
+): Observer {
+  /** By height: the first block that a correct replica decided. */
+  const decided: BlockId[] = [];
+  /** By replica: how many of its decisions have been compared since it started. */
+  const compared = new Map<number, number>();
+  const signed = new Map<string, BlockId | null>();
+  let last: unknown;
+  const correct = (slot: number): TendermintState | undefined => {
+    const view = replicas()[slot];
+    const state =
+      view?.protocol.name === 'tendermint' && (view.state as TendermintState | undefined);
+    return state && !isByzantine(state) ? state : undefined;
+  };
+  return {
+    clone: () => {
+      throw new Error('a random run is checked once, and has no branches');
+    },
+    crashed: (_now, slot) => void compared.delete(slot),
+    stepped(_now, slot) {
+      const decisions = correct(slot)?.decisions ?? [];
+      for (let height = compared.get(slot) ?? 0; height < decisions.length; height++) {
+        const { id } = decisions[height]!.block;
+        if ((decided[height] ??= id) !== id) broken.add('one-block-a-height');
+      }
+      compared.set(slot, decisions.length);
+    },
+    sent({ from, payload }) {
+      const message = payload as TendermintMessage;
+      if (message === last || !('by' in message) || !correct(from)) return;
+      last = message;
+      const step = `${from} ${message.height} ${message.round} ${message.kind}`;
+      const value = message.kind === 'proposal' ? message.block.id : message.value;
+      if (signed.has(step) && signed.get(step) !== value) broken.add('one-vote-a-step');
+      signed.set(step, value);
+    },
+  };
+}
+
+const fewAreByzantine = ({ service: { hosts, settings } }: SwarmConditions): boolean =>
+  (settings.tendermint?.byzantine?.length ?? 0) <= toleratedOf(hosts.length);
+
+const property = (
+  name: string,
+  kind: SwarmProperty['kind'],
+  kept: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'tendermint', kind, given: fewAreByzantine, kept });
+
+export const TENDERMINT_PROPERTIES: readonly SwarmProperty[] = [
+  property('one-block-a-height', 'safety'),
+  property('one-vote-a-step', 'safety'),
+  property(
+    'blocks-are-linearizable',
+    'safety',
+    ({ simulation }) => simulation.measures().verdict === 'ok',
+  ),
+  property('blocks-apply-once', 'safety', ({ simulation }, { service }) =>
+    simulation.replicas.every(({ slot, state }) => {
+      if (!state) return true;
+      const chain = (state as TendermintState).decisions.map(({ block }) => block);
+      const balances = replayChain(chain, service.initial)?.balances;
+      return (
+        balances && [...balances].every(([key, data]) => simulation.held(slot, key)?.data === data)
+      );
+    }),
+  ),
+  property('decides-again', 'liveness', answeredAfterRecovery),
+];

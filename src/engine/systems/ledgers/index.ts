@@ -1,0 +1,15 @@
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
+import { CONTROLS } from './controls.ts';
+import { ledgers } from './scenario.ts';
+import { STORY, STORY_READINGS } from './story.ts';
+
+export const LEDGERS: SystemRecord = {
+  scenario: ledgers,
+  teaches: 'partitions',
+  variants: VARIANTS,
+  readings: { ...READINGS, ...STORY_READINGS },
+  claims: CLAIMS,
+  ...CONTROLS,
+  ...STORY,
+};

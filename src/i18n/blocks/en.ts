@@ -1,0 +1,15 @@
+/** The strip of blocks below the map, and its tags. */
+import { plural } from '../format.ts';
+
+export const en = {
+  title: 'Blocks',
+  key: { confirmed: 'confirmed', unconfirmed: 'not yet confirmed', writes: 'holds payments' },
+  everybody: 'All replicas',
+  height: (n: number) => `height ${n}`,
+  votes: (p: { have: number; need: number }) => `${p.have} of ${p.need} votes`,
+  discarded: (blocks: number) => `${plural(blocks, 'block')} discarded`,
+  undone: (n: number) => `${plural(n, 'payment')} undone`,
+  byzantine: 'Byzantine: lies',
+};
+
+export type BlockMessages = typeof en;

@@ -1,0 +1,123 @@
+/** Messages about the longest chain and Tendermint, for the event log, the diagram, the inspector and the model card. */
+import { plural } from '../../format.ts';
+
+interface Event {
+  readonly place: string;
+  /** All replicas at which it happened. */
+  readonly places: string;
+  /** The name of the operation. */
+  readonly what: string;
+  readonly height: number;
+  readonly round: number;
+  readonly requests: number;
+  readonly discarded: number;
+  readonly votes: number;
+}
+interface Sent {
+  readonly from: string;
+  readonly to: string;
+}
+interface Signed extends Sent {
+  readonly height: number;
+  readonly round: number;
+  readonly hash: string;
+}
+
+export const blocks = {
+  log: {
+    'block-mined': (p: Event) =>
+      `${p.place} mines block ${p.height}, with ${plural(p.requests, 'request')}.`,
+    'block-reorg': (p: Event) =>
+      `Reorg at ${p.places}: a longer chain has arrived, of height ${p.height}. Blocks discarded: ${p.discarded}.`,
+    'block-confirmed': (p: Event) =>
+      `${p.place} confirms ${p.what}: enough blocks now stand on block ${p.height}.`,
+    'block-read': (p: Event) =>
+      `${p.place} answers ${p.what} alone, from its confirmed blocks up to height ${p.height}.`,
+    'block-conflict': (p: Event) =>
+      `Dropped at ${p.places}: ${p.what}. The chain has already spent that money.`,
+    'block-proposed': (p: Event) =>
+      `${p.place} proposes block ${p.height} in round ${p.round}, with ${plural(p.requests, 'request')}.`,
+    'block-locked': (p: Event) =>
+      `${p.votes} prevotes for block ${p.height} in round ${p.round}: it is locked and precommitted at ${p.places}.`,
+    'block-decided': (p: Event) =>
+      `${p.votes} precommits for block ${p.height} in round ${p.round}: it is decided at ${p.places}.`,
+    'block-next-round': (p: Event) =>
+      `Block ${p.height} is not decided yet. Round ${p.round} begins at ${p.places}, with the next proposer.`,
+    'block-equivocated': (p: Event) =>
+      `${p.place} equivocates: it proposes two different blocks for height ${p.height}, one to each half of the replicas.`,
+  },
+  messages: {
+    transaction: (p: Sent & { what: string }) =>
+      `${p.from} passes ${p.what} to ${p.to}, to be put into a block.`,
+    blocks: (p: Sent & { first: number; last: number }) =>
+      `${p.from} sends ${p.to} ${p.first === p.last ? `block ${p.last}` : `blocks ${p.first} to ${p.last}`}.`,
+    tip: (p: Sent & { height: number }) =>
+      `${p.from} tells ${p.to} that its chain has height ${p.height}.`,
+    'get-blocks': (p: Sent) =>
+      `${p.from} asks ${p.to} for the blocks after the last one that both have.`,
+    proposal: (p: Signed) =>
+      `${p.from} proposes ${p.hash} to ${p.to} as block ${p.height}, in round ${p.round}.`,
+    prevote: (p: Signed) =>
+      `${p.from} sends ${p.to} its prevote for ${p.hash}: height ${p.height}, round ${p.round}.`,
+    precommit: (p: Signed) =>
+      `${p.from} sends ${p.to} its precommit for ${p.hash}: height ${p.height}, round ${p.round}.`,
+    gossip: (p: Sent & { height: number }) =>
+      `${p.from} tells ${p.to} that it is at height ${p.height}, and passes on the votes that it has for it.`,
+    commit: (p: Sent) =>
+      `${p.from} sends ${p.to} the blocks that it lacks, each with the precommits that decided it.`,
+  },
+  inspector: {
+    chain: (p: { height: number; confirmed: number }) =>
+      `Its chain has height ${p.height}. It answers clients from the blocks up to height ${p.confirmed}.`,
+    idle: (p: { height: number }) => `It waits for a request to put into block ${p.height}.`,
+    voting: (p: { height: number; round: number; step: string; need: number }) =>
+      `It works on block ${p.height}: round ${p.round}, step ${p.step}. It needs ${p.need} matching votes.`,
+    byzantine:
+      'This replica is Byzantine: it sends each other replica the vote that one wants to hear.',
+    mempool: 'Requests that wait for a block (mempool)',
+    stale: 'Known blocks off its chain',
+    proposer: 'Proposer of this round',
+    locked: 'Locked block',
+    valid: 'Last block with enough prevotes',
+    inRound: (p: { hash: string; round: number }) => `${p.hash}, round ${p.round}`,
+    none: 'none',
+    votes: 'Votes of this round',
+    voter: 'From',
+    blocks: 'Newest blocks',
+    heads: ['Height', 'Made by', 'Requests'],
+    more: (p: { n: number }) => `${p.n} more`,
+  },
+  modelCard: {
+    nakamoto: {
+      follows: 'Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System” (2008), section 5.',
+      executed: [
+        'Each replica finds blocks at random, exponentially distributed times, and fills them with the payments that are valid on its chain',
+        'The longest chain wins; of two as long, the one seen first. Payments of discarded blocks wait for a block again',
+        'A payment is answered once its block has enough confirmations; a read at once, from the confirmed blocks',
+      ],
+      leftOut: [
+        'Hashing, signatures, fees and dishonest miners',
+        'Difficulty adjustment: a side of a partition mines more slowly for as long as it lasts',
+      ],
+      blockInterval: 'Mean time between blocks',
+      confirmations: 'Confirmations',
+    },
+    tendermint: {
+      follows:
+        'Buchman, Kwon and Milosevic, “The latest gossip on BFT consensus” (2018), Algorithm 1.',
+      executed: [
+        'Propose, prevote, precommit: each vote needs more than two thirds of all replicas, 2f + 1 of 3f + 1',
+        'Locks, and rounds with the next proposer and longer timeouts. Votes and locks are synced to disk before they are sent',
+        'Gossip at each heartbeat replaces lost votes. Reads go into a block like payments',
+      ],
+      leftOut: [
+        'Signatures are assumed, not computed; stake, penalties and changes of the validators',
+        'A Byzantine replica equivocates in one fixed way, and does not lie to clients',
+      ],
+      timeout: 'Timeout of each step in round 0',
+      timeoutDelta: 'Added in each further round',
+    },
+  },
+};
+
+export type BlockWords = typeof blocks;

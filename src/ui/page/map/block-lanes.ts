@@ -1,0 +1,101 @@
+/** Arranges a block tree in rows: a trunk that all share, and a lane for each fork or side of a partition. */
+import type { VoteTally } from '../../../engine/internal.ts';
+import type { BlockTree, RunSummary, TreeBlock } from '../../../worker/shared/slice-types.ts';
+
+export interface Lane {
+  /** The replicas that follow it; for a discarded fork, those that made its blocks. */
+  readonly hosts: readonly string[];
+  readonly isDiscarded: boolean;
+  /** Its blocks above the trunk, oldest first. */
+  readonly blocks: readonly TreeBlock[];
+  readonly height: number;
+  readonly confirmed: number;
+  readonly tally: VoteTally | undefined;
+}
+
+export interface BlockLanes {
+  readonly trunk: readonly TreeBlock[];
+  readonly lanes: readonly Lane[];
+}
+
+const LANES_MAX = 3;
+/** A discarded fork is shown until the longest chain is this many blocks ahead of it. */
+const DISCARDED_FOR = 20;
+
+/** The blocks from the oldest one in the tree up to `tip`. */
+function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
+  const path: TreeBlock[] = [];
+  for (let block = blocks[tip]; block; block = blocks[block.parent]) path.push(block);
+  return path.toReversed();
+}
+
+/** Replicas share a lane if they hear the same hosts, and the chain of one continues that of the other. */
+function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
+  const sideOf = (host: string): string =>
+    JSON.stringify([
+      groups.findIndex(({ hosts }) => hosts.includes(host)),
+      faults.blocked.flatMap(([from, to]) => (to === host ? from : [])).toSorted(),
+    ]);
+  const heightAt = (tip: number): number => tree.blocks[tip]!.height;
+  const lanes: (Lane & { readonly hosts: string[] })[] = [];
+  const correct = tree.replicas.filter(({ isByzantine }) => !isByzantine);
+  for (const { host, tip, confirmed, tally } of correct.toSorted(
+    (a, b) => heightAt(b.tip) - heightAt(a.tip),
+  )) {
+    const shared = lanes.find(
+      ({ hosts, blocks }) =>
+        sideOf(hosts[0]!) === sideOf(host) && blocks.some(({ id }) => id === tip),
+    );
+    const own = { blocks: pathTo(tree, tip), height: heightAt(tip), confirmed, tally };
+    if (shared) shared.hosts.push(host);
+    else lanes.push({ hosts: [host], isDiscarded: false, ...own });
+  }
+  return lanes;
+}
+
+/** The longest recent fork that no replica follows any more. */
+function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
+  const live = new Set(followed.flatMap(({ blocks }) => blocks));
+  const oldest = Math.max(...followed.map(({ height }) => height)) - DISCARDED_FOR;
+  const [longest] = Object.values(tree.blocks)
+    .filter((block) => !live.has(block) && block.height > oldest)
+    .map(({ id }) => pathTo(tree, id))
+    .map((blocks) => ({ blocks, own: blocks.filter((block) => !live.has(block)) }))
+    .toSorted((a, b) => b.own.length - a.own.length);
+  if (!longest) return [];
+  const { blocks, own } = longest;
+  const hosts = [...new Set(own.map(({ by }) => by))];
+  return [
+    {
+      hosts,
+      isDiscarded: true,
+      blocks,
+      height: own.at(-1)!.height,
+      confirmed: 0,
+      tally: undefined,
+    },
+  ];
+}
+
+type Network = Pick<RunSummary, 'groups' | 'faults'>;
+
+/** `rankOf` orders the lanes from top to bottom by its mean over their hosts. */
+export function blockLanes(
+  tree: BlockTree,
+  network: Network,
+  rankOf: (host: string) => number,
+): BlockLanes {
+  const followed = followedLanes(tree, network).toSorted((a, b) => b.hosts.length - a.hosts.length);
+  const rank = ({ hosts }: Lane): number =>
+    hosts.reduce((sum, host) => sum + rankOf(host), 0) / hosts.length;
+  const shown = [...followed, ...(followed.length > 0 ? discardedLane(tree, followed) : [])]
+    .slice(0, LANES_MAX)
+    .toSorted((a, b) => rank(a) - rank(b));
+  const trunk = (shown[0]?.blocks ?? []).filter((block) =>
+    shown.every(({ blocks }) => blocks.includes(block)),
+  );
+  return {
+    trunk,
+    lanes: shown.map((lane) => ({ ...lane, blocks: lane.blocks.slice(trunk.length) })),
+  };
+}

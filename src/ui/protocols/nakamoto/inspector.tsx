@@ -1,0 +1,25 @@
+import type { NakamotoInspection } from '../../../engine/internal.ts';
+import { FactTable } from '../../base/facts.tsx';
+import { BlockTable } from '../block-table.tsx';
+import type { PartsProps } from '../protocol.ts';
+
+export function NakamotoParts({ seen, inside: shown }: PartsProps) {
+  if (shown?.protocol !== 'nakamoto') return null;
+  const inside = shown as NakamotoInspection;
+  const { blocks, inspector } = seen.tongue.inside;
+  const text = blocks.inspector;
+  const height = inside.blocks[0]?.height ?? 0;
+  return (
+    <>
+      <p className="panel-lead">{text.chain({ height, confirmed: inside.confirmed })}</p>
+      <FactTable
+        caption={inspector.state}
+        facts={[
+          [text.mempool, inside.mempool],
+          [text.stale, inside.stale],
+        ]}
+      />
+      <BlockTable seen={seen} inside={inside} />
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+import type { TendermintInspection } from '../../../engine/internal.ts';
+import { FactTable, RowTable } from '../../base/facts.tsx';
+import { shortHash } from '../../text/block-sentence.ts';
+import { BlockTable } from '../block-table.tsx';
+import type { PartsProps } from '../protocol.ts';
+
+const STEPS = ['prevote', 'precommit'];
+
+export function TendermintParts({ seen, inside: shown }: PartsProps) {
+  if (shown?.protocol !== 'tendermint') return null;
+  const inside = shown as TendermintInspection;
+  const { blocks, inspector } = seen.tongue.inside;
+  const text = blocks.inspector;
+  const inRound = (held: TendermintInspection['locked']): string =>
+    held ? text.inRound({ hash: shortHash(held.block.id), round: held.round }) : text.none;
+  // An equivocating replica has several votes in one step.
+  const votesOf = (replica: number, step: string): string =>
+    inside.votes
+      .flatMap(({ by, kind, value }) => (by === replica && kind === step ? shortHash(value) : []))
+      .join(', ') || '—';
+  return (
+    <>
+      <p className="panel-lead">
+        {inside.round < 0 ? text.idle(inside) : text.voting({ ...inside, need: inside.quorum })}
+      </p>
+      {inside.isByzantine && <p>{text.byzantine}</p>}
+      <FactTable
+        caption={inspector.state}
+        facts={[
+          [text.proposer, seen.nameOf(inside.proposer)],
+          [text.locked, inRound(inside.locked)],
+          [text.valid, inRound(inside.valid)],
+          [text.mempool, inside.mempool],
+        ]}
+      />
+      <h3>{text.votes}</h3>
+      <RowTable
+        caption={text.votes}
+        heads={[text.voter, ...STEPS]}
+        rows={seen.inspection.replicas.map((_, id) => ({
+          id,
+          cells: [seen.nameOf(id), ...STEPS.map((step) => votesOf(id, step))],
+        }))}
+      />
+      <BlockTable seen={seen} inside={inside} />
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+import type { Simulation } from '../../engine/index.ts';
+import type { RunSummary, TreeBlock } from '../shared/slice-types.ts';
+
+/** How many heights below the lowest tip are sent to the page. */
+const HEIGHTS = 60;
+
+/** The recent blocks of all running replicas of a service, and where each replica stands. */
+export function blockTreeOf(
+  simulation: Simulation,
+  service: string,
+): Pick<RunSummary, 'blockTree'> {
+  const running = [...simulation.blocks(service)];
+  if (running.length === 0) return {};
+  const { clients, services } = simulation.scenario;
+  const lowest = Math.min(...running.map(([, { chain }]) => chain.length)) - HEIGHTS;
+  const blocks: Record<number, TreeBlock> = {};
+  const replicas = running.map(([host, { chain, others, ...standing }]) => {
+    for (const { requests, by, ...block } of [...chain, ...others]) {
+      if (block.height < lowest || block.id in blocks) continue;
+      const writes = requests.filter(({ op }) => op.f !== 'read');
+      const payers = writes.map(({ client }) => clients[client]!);
+      blocks[block.id] = {
+        ...block,
+        by: services[service]!.hosts[by] ?? '',
+        writes: writes.length,
+        phones: payers.flatMap(({ id, workload }) => (workload ? [] : id)),
+      };
+    }
+    return { host, tip: chain.at(-1)!.id, ...standing };
+  });
+  return { blockTree: { blocks, replicas } };
+}

@@ -1,0 +1,231 @@
+/** Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008): the rules of section 5 and the race of section 11. */
+import { describe, expect, test } from 'vitest';
+import { composeSimulation, createSimulation, scenarioProblems } from '../../src/engine/index.ts';
+import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
+import { evaluate } from '../../src/engine/reading/evaluate.ts';
+import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
+import { LEDGERS } from '../../src/engine/systems/ledgers/index.ts';
+import { runOf as ledgersRun } from '../../src/engine/systems/runs.ts';
+import { SECOND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
+
+const PROVE = Boolean(process.env['PROVE']);
+const HOSTS = ['small', 'large'];
+
+/** Two miners, each with a phone of its own name. */
+function twoMiners(nakamoto: object, timeline: Intervention[] = [], balance = 500): Scenario {
+  const latency = { kind: 'constant', micros: ms(5) } as const;
+  return {
+    version: 1,
+    name: 'two-miners',
+    duration: 200 * SECOND,
+    detectionDelay: ms(200),
+    sites: HOSTS.map((id, index) => ({ id, lon: 72.8 + index / 10, lat: 19 })),
+    fibres: [{ id: 'link', a: 'small', b: 'large', latency }],
+    hosts: HOSTS.map((id) => ({ id, site: id })),
+    services: {
+      main: { mode: 'longest-chain', hosts: HOSTS, initial: { wallet: balance }, nakamoto },
+    },
+    clients: HOSTS.map((id) => ({
+      id,
+      site: id,
+      host: id,
+      service: 'main',
+      access: latency,
+      deadline: 60 * SECOND,
+      key: 'wallet',
+    })),
+    cuts: [],
+    timeline,
+  };
+}
+const cut = (at: number): Intervention => ({ kind: 'cut', at, fibres: ['link'] });
+const heal = (at: number): Intervention => ({ kind: 'heal', at, fibres: ['link'] });
+const chainAt = (run: Simulation, host: string) => run.blocks('main').get(host)!.chain;
+const outcomes = (run: Simulation) => run.hands.map(({ outcome }) => outcome);
+const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) => version);
+
+describe('the race between 10 % and 90 % of the mining power', () => {
+  const RUNS = PROVE ? 100_000 : 3000;
+  /** For z = 1 to 6, from the negative binomial distribution (Rosenfeld 2014), and as the paper approximates them. */
+  const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
+  const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
+  /** From this lead the small side draws level once in 9^8 races. */
+  const HOPELESS = 8;
+
+  /** The greatest height of the large side at which the small side was level with it or ahead. */
+  function lastLevel(seed: number): number {
+    const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
+    const scenario = twoMiners(settings, [cut(1)]);
+    const run = composeSimulation(runOf({ scenario, seed }), scenario, fullEngineParts, {
+      measured: false,
+    });
+    const heightAt = (slot: number): number =>
+      (run.replicas[slot]!.state as { chain: unknown[] }).chain.length - 1;
+    let last = 0;
+    while (heightAt(1) - heightAt(0) < HOPELESS) {
+      run.runUntil(run.nextAt());
+      if (heightAt(0) >= heightAt(1)) last = heightAt(1);
+    }
+    return last;
+  }
+
+  test(
+    `in ${RUNS} races the small side catches up after z blocks as often as the exact formula says`,
+    { timeout: 600_000 },
+    () => {
+      const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
+      const deviations = (probabilities: readonly number[]) =>
+        probabilities.map((p, index) => {
+          const count = lasts.filter((last) => last > index).length;
+          return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
+        });
+      for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
+      // The paper's own figures are too low, and so many races can tell.
+      if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
+    },
+  );
+});
+
+test('a payment is answered when its block gets its last confirmation, and a read sees it from then on', () => {
+  const run = createSimulation(
+    runOf({ scenario: twoMiners({ confirmations: 4 }, [pay(SECOND, 'small', 100)]) }),
+  );
+  const depth = (): number => {
+    const chain = chainAt(run, 'small');
+    const height = chain.findIndex(({ requests }) => requests.length > 0);
+    return height < 0 ? 0 : chain.length - height;
+  };
+  while (depth() < 3) run.runUntil(run.nextAt());
+  run.replay(check(run.now + 1, 'large'));
+  run.runUntil(run.now + ms(20));
+  expect([depth(), outcomes(run), run.hands[1]!.seen?.data]).toEqual([3, [null, 'ok'], 500]);
+  while (depth() < 4) run.runUntil(run.nextAt());
+  run.replay(check(run.now + ms(10), 'large'));
+  run.runUntil(run.now + ms(30));
+  expect([outcomes(run), run.hands[2]!.seen?.data]).toEqual([['ok', 'ok', 'ok'], 400]);
+});
+
+test('of two payments that spend the same money, one chain takes one and declines the other', () => {
+  const scenario = twoMiners({}, [pay(SECOND, 'small', 400), pay(SECOND, 'large', 300)]);
+  const run = simulated(runOf({ scenario }));
+  expect(new Set(outcomes(run))).toEqual(new Set(['declined', 'ok']));
+  expect(chainAt(run, 'small').flatMap(({ requests }) => requests)).toHaveLength(1);
+  expect(run.measures().verdict).toBe('ok');
+});
+
+test('a replica finds its blocks at the same instants with and without a partition', () => {
+  const minedAt = (timeline: Intervention[]) => {
+    const run = createSimulation(runOf({ scenario: twoMiners({}, timeline) }), { notes: true });
+    run.runUntil(60 * SECOND);
+    return run.notes
+      .filter(({ note }) => note.kind === 'block-mined')
+      .map(({ time, slot }) => [time, slot]);
+  };
+  expect(minedAt([]).length).toBeGreaterThan(15);
+  expect(minedAt([cut(5 * SECOND), heal(40 * SECOND)])).toEqual(minedAt([]));
+});
+
+describe('after a partition', () => {
+  const UNEVEN = { hashPower: { large: 3 }, confirmations: 2 };
+  const apart = (...acts: Intervention[]) =>
+    createSimulation(runOf({ scenario: twoMiners(UNEVEN, [cut(1), ...acts, heal(100 * SECOND)]) }));
+
+  test('the longer chain wins, and the payment that conflicts with it is undone', () => {
+    const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300));
+    run.runUntil(99 * SECOND);
+    const [shorter, longer] = HOSTS.map((host) => chainAt(run, host));
+    expect([outcomes(run), lostIn(run)]).toEqual([['ok', 'ok'], []]);
+    run.runUntil(102 * SECOND);
+    expect(chainAt(run, 'small').slice(0, longer!.length)).toEqual(longer);
+    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    expect(evaluate({ measure: 'blocks', service: 'main', forked: true }, run).value).toBe(
+      shorter!.length - 1,
+    );
+    expect([0, 1].map((slot) => run.held(slot, 'wallet')?.data)).toEqual([200, 200]);
+  });
+
+  test('a discarded payment that still fits is mined again, once', () => {
+    const run = apart(pay(SECOND, 'small', 100), pay(SECOND, 'large', 300));
+    run.runUntil(200 * SECOND);
+    expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
+  });
+
+  test('a payment is not undone while a replica that is down still has it', () => {
+    const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
+    const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
+    run.runUntil(110 * SECOND);
+    expect(lostIn(run)).toEqual([]);
+    run.replay({ kind: 'restart', at: 111 * SECOND, host: 'small' });
+    run.runUntil(115 * SECOND);
+    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+  });
+
+  test('a stale read is blamed on the partition', () => {
+    const run = apart(pay(SECOND, 'large', 300), check(50 * SECOND, 'small'));
+    run.runUntil(60 * SECOND);
+    expect(run.measures().violations.map(({ cause }) => cause.kind)).toEqual(['cut']);
+  });
+});
+
+test(
+  'the payments counted as undone are those that were confirmed and are missing from the balances',
+  { timeout: 120_000 },
+  () => {
+    let total = 0;
+    for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
+      const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
+      // Only the balances and what clients were told: no blocks, versions or measures.
+      const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {
+        const payments = run.history.filter(({ op }) => op.key === key);
+        const amounts = payments.map(
+          ({ op }) => (op as { change: { amount: number } }).change.amount,
+        );
+        const [debited, ...others] = new Set(
+          run.replicas.map(({ slot }) => 500 - run.held(slot, key)!.data!),
+        );
+        expect(others).toEqual([]);
+        // No rupee is spent twice: the wallet has lost exactly one of its payments' amounts.
+        expect(amounts.length > 0 ? amounts : [0]).toContain(debited);
+        const confirmed = amounts.filter((_, index) => payments[index]!.outcome === 'ok');
+        return confirmed
+          .toSpliced(confirmed.indexOf(debited!), Number(confirmed.includes(debited!)))
+          .map((amount) => `${key} ${amount}`);
+      });
+      const counted = evaluate({ measure: 'lostWrites', cause: 'rollback' }, run).operations.map(
+        (id) => {
+          const { op } = run.operation(id)!;
+          return `${op.key} ${(op as { change: { amount: number } }).change.amount}`;
+        },
+      );
+      expect(counted.toSorted()).toEqual(missing.toSorted());
+      total += missing.length;
+    }
+    expect(total).toBeGreaterThan(100);
+  },
+);
+
+test('a service on blocks can switch to another mode with its confirmed balances, but none can switch to it', () => {
+  const to = (mode: string) =>
+    ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
+  for (const mode of ['cp', 'ap']) {
+    const scenario = twoMiners({}, [
+      pay(SECOND, 'small', 100),
+      to(mode),
+      pay(70 * SECOND, 'large', 50),
+    ]);
+    expect(simulated(runOf({ scenario }), 72 * SECOND).hands.map(({ data }) => data)).toEqual([
+      400, 350,
+    ]);
+  }
+  expect(() => createSimulation(runOf({ scenario: twoMiners({}, [to('bft')]) }))).toThrow(/mode/);
+});
+
+test('mining power of an unknown host, and data other than wallets, are refused by name', () => {
+  const paths = (scenario: Scenario) => scenarioProblems(scenario).map(({ path }) => path);
+  expect(paths(twoMiners({ hashPower: { huge: 5 } }))).toEqual([
+    'services.main.nakamoto.hashPower.huge',
+  ]);
+  const counters = twoMiners({}, [], 0);
+  counters.services['main']!.keys = { wallet: { kind: 'counter', join: 'merge' } };
+  expect(scenarioProblems(counters)).toMatchObject([{ parameters: { how: 'wallets-only' } }]);
+});

@@ -1,0 +1,251 @@
+/** The rules of Algorithm 1 in "The latest gossip on BFT consensus", on one of four replicas. Titles give its lines. */
+import { expect, test } from 'vitest';
+import { operationId } from '../../src/engine/model.ts';
+import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
+import type { LedgerBlock } from '../../src/engine/protocol/blocks.ts';
+import { quorumAmong, toleratedOf } from '../../src/engine/protocol/tendermint/state.ts';
+import { tendermintProtocol as protocol } from '../../src/engine/protocol/tendermint/tendermint.ts';
+
+const payment = (client: number) =>
+  ({
+    id: operationId(client, 0),
+    client,
+    op: { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 100 } },
+  }) as const;
+const block = (id: number, more: Partial<LedgerBlock> = {}): LedgerBlock => ({
+  id,
+  parent: 0,
+  height: 1,
+  by: 0,
+  requests: [payment(id)],
+  ...more,
+});
+const [A, B] = [block(1), block(2)];
+
+/** At height 1, replica r proposes in round r. Messages to itself arrive at once. */
+function replica(self = 3, byzantine: number[] = []) {
+  const config = {
+    replicas: [0, 1, 2, 3],
+    wallets: createRegisters({ wallet: 500 }),
+    timeout: 300,
+    timeoutDelta: 100,
+    heartbeat: 1000,
+    byzantine,
+  };
+  const journal: never[] = [];
+  const sent: { to: number; message: Record<string, unknown> }[] = [];
+  const timers = new Map<string, number>();
+  const replies: unknown[] = [];
+  let state = protocol.boot(self, config, journal);
+  const step = (input: object): void => {
+    const own: object[] = [];
+    const out = {
+      send: (to: number, message: never) =>
+        void (to === self ? own.push(message) : sent.push({ to, message })),
+      persist: (record: never) => journal.push(record),
+      setTimer: (timer: string, wait: number) => timers.set(timer, wait),
+      cancelTimer: (timer: string) => timers.delete(timer),
+      respond: (_id: number, reply: unknown) => replies.push(reply),
+      note: () => {},
+    };
+    protocol.step(state, { now: 0, ...input } as never, config, out as never);
+    for (const message of own) step({ kind: 'deliver', from: self, message });
+  };
+  const hear = (message: { by: number } & Record<string, unknown>) =>
+    step({ kind: 'deliver', from: message.by, message: { height: 1, ...message } });
+  const api = {
+    step,
+    sent,
+    timers,
+    replies,
+    state: () => state,
+    proposal: (round: number, proposed: LedgerBlock, validRound = -1, more = {}) =>
+      hear({ kind: 'proposal', by: round % 4, round, block: proposed, validRound, ...more }),
+    votes(kind: string, round: number, value: LedgerBlock | null, from: number[], more = {}) {
+      for (const by of from)
+        hear({ kind, by, round, value: value?.id ?? null, serves: 0, ...more });
+    },
+    timeout(timer: string) {
+      expect(timers.delete(timer)).toBe(true);
+      step({ kind: 'timeout', timer });
+    },
+    restart() {
+      state = protocol.boot(self, config, journal);
+      timers.clear();
+      step({ kind: 'started' });
+    },
+    /** Its own votes so far. */
+    cast: () =>
+      sent
+        .filter(({ to, message }) => to === (self + 1) % 4 && 'value' in message)
+        .map(
+          ({ message: { kind, round, value } }) =>
+            `${String(kind)} ${String(round)} ${(value as number | null) ?? 'nil'}`,
+        ),
+    /** Locks A in round 0, which then ends without a decision. */
+    lockA() {
+      api.proposal(0, A);
+      api.votes('prevote', 0, A, [0, 1]);
+      api.votes('precommit', 0, null, [0, 1]);
+      api.timeout('precommit');
+      return api;
+    },
+  };
+  return api;
+}
+
+test('any two quorums share a correct replica, and the correct replicas alone are a quorum', () => {
+  for (let n = 1; n <= 16; n++) {
+    expect(2 * quorumAmong(n) - n).toBeGreaterThan(toleratedOf(n));
+    expect(quorumAmong(n)).toBeLessThanOrEqual(n - toleratedOf(n));
+  }
+  expect([4, 7, 10].map(quorumAmong)).toEqual([3, 5, 7]);
+});
+
+test('22, 36, 49: each step needs 2f + 1 votes, and the client is answered after the last', () => {
+  const one = replica();
+  one.step({ kind: 'invoke', request: payment(1) });
+  one.proposal(0, A);
+  one.votes('prevote', 0, A, [0, 0]);
+  expect(one.cast()).toEqual(['prevote 0 1']);
+  one.votes('prevote', 0, A, [1]);
+  one.votes('precommit', 0, A, [0]);
+  expect([one.cast(), one.replies]).toEqual([['prevote 0 1', 'precommit 0 1'], []]);
+  one.votes('precommit', 0, A, [1]);
+  expect(one.replies).toMatchObject([{ outcome: 'ok', data: 400 }]);
+  expect(one.state()).toMatchObject({ block: A, locked: null, valid: null, log: [] });
+});
+
+test('22: a proposal out of turn is ignored, and a second one of the same round gets no vote', () => {
+  const one = replica();
+  one.proposal(0, B, -1, { by: 1 });
+  expect(one.cast()).toEqual([]);
+  one.proposal(0, A);
+  one.proposal(0, B);
+  expect(one.cast()).toEqual(['prevote 0 1']);
+});
+
+test('23: a block that repeats a decided request is not valid', () => {
+  const one = replica();
+  one.proposal(0, A);
+  one.votes('precommit', 0, A, [0, 1, 2]);
+  one.proposal(0, block(7, { parent: A.id, height: 2, requests: A.requests }), -1, {
+    by: 1,
+    height: 2,
+  });
+  expect(one.cast().at(-1)).toBe('prevote 0 nil');
+});
+
+test.each([
+  ['the locked block', A, 'prevote 1 1'],
+  ['nil in place of another block', B, 'prevote 1 nil'],
+])('23: a locked replica prevotes for %s, also after a restart', (_, proposed, vote) => {
+  for (const restarts of [false, true]) {
+    const one = replica().lockA();
+    if (restarts) one.restart();
+    one.proposal(1, proposed);
+    one.votes('prevote', 1, null, [2]);
+    expect(one.cast()).toContain(vote);
+  }
+});
+
+test('28: a lock gives way only to 2f + 1 prevotes of a later round that the replica has seen itself', () => {
+  const one = replica().lockA();
+  one.proposal(2, B, 1);
+  one.votes('prevote', 2, B, [0]);
+  one.votes('prevote', 1, B, [0, 1]);
+  expect([one.state().round, one.cast().length]).toEqual([2, 2]);
+  one.votes('prevote', 1, B, [2]);
+  expect(one.cast().at(-1)).toBe('prevote 2 2');
+});
+
+test('29: prevotes of a round before the lock do not open it', () => {
+  const one = replica();
+  one.votes('prevote', 0, B, [0, 1, 2]);
+  one.proposal(1, A);
+  one.votes('prevote', 1, A, [0, 1]);
+  expect(one.state().locked).toEqual({ block: A, round: 1 });
+  one.proposal(2, B, 0);
+  one.votes('prevote', 2, B, [0]);
+  expect(one.cast().at(-1)).toBe('prevote 2 nil');
+});
+
+test('16: the proposer proposes the valid block again, with its round', () => {
+  const one = replica(1);
+  one.step({ kind: 'invoke', request: payment(9) });
+  one.proposal(0, A);
+  one.votes('prevote', 0, A, [0, 2]);
+  one.votes('precommit', 0, null, [0, 2]);
+  one.timeout('precommit');
+  expect(one.sent.find(({ message }) => message['kind'] === 'proposal')?.message).toMatchObject({
+    round: 1,
+    block: A,
+    validRound: 0,
+  });
+});
+
+test('36: prevotes that come after a precommit for nil make the block valid, but not locked', () => {
+  const one = replica();
+  one.proposal(0, A);
+  one.votes('prevote', 0, A, [0]);
+  one.votes('prevote', 0, null, [1]);
+  one.timeout('prevote');
+  one.votes('prevote', 0, A, [2]);
+  expect(one.cast()).toEqual(['prevote 0 1', 'precommit 0 nil']);
+  expect(one.state()).toMatchObject({ locked: null, valid: { block: A, round: 0 } });
+});
+
+test('34, 44, 47, 57: without 2f + 1 votes no timeout ends a round, and each round waits longer', () => {
+  const one = replica();
+  one.step({ kind: 'invoke', request: payment(1) });
+  expect([...one.timers]).toEqual([['propose', 300]]);
+  one.timeout('propose');
+  one.votes('prevote', 0, null, [0]);
+  expect([...one.timers]).toEqual([]);
+  one.votes('prevote', 0, null, [1]);
+  expect(one.cast()).toEqual(['prevote 0 nil', 'precommit 0 nil']);
+  one.votes('precommit', 0, null, [0, 1]);
+  one.timeout('precommit');
+  expect([...one.timers]).toEqual([['propose', 400]]);
+});
+
+test('49: precommits of an earlier round decide, once the block itself has come', () => {
+  const one = replica().lockA();
+  one.votes('precommit', 0, B, [0, 1, 2]);
+  expect(one.state().block.height).toBe(0);
+  one.proposal(0, B);
+  expect(one.state().block).toBe(B);
+});
+
+test('55: f + 1 replicas in a later round take a replica there, and f do not', () => {
+  const one = replica();
+  one.votes('prevote', 5, null, [0]);
+  one.votes('precommit', 5, null, [0]);
+  expect(one.state().round).toBe(0);
+  one.votes('prevote', 5, A, [1]);
+  expect(one.state().round).toBe(5);
+});
+
+test('a restarted replica does not vote again in the same step', () => {
+  const one = replica();
+  one.proposal(0, A);
+  one.restart();
+  one.proposal(0, B);
+  one.timeout('propose');
+  expect(one.cast()).toEqual(['prevote 0 1']);
+});
+
+test('a Byzantine replica proposes two blocks, and sends each replica that one’s own vote', () => {
+  const one = replica(0, [0]);
+  one.step({ kind: 'invoke', request: payment(1) });
+  one.votes('prevote', 0, A, [1]);
+  one.votes('prevote', 0, B, [2]);
+  const of = (kind: string) => one.sent.filter(({ message }) => message['kind'] === kind);
+  expect(
+    new Set(of('proposal').map(({ message }) => (message['block'] as LedgerBlock).id)).size,
+  ).toBe(2);
+  expect(of('prevote')).toMatchObject([
+    { to: 1, message: { by: 0, value: A.id } },
+    { to: 2, message: { by: 0, value: B.id } },
+  ]);
+});

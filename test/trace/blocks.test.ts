@@ -1,0 +1,43 @@
+/** Golden traces of the protocols that agree on blocks. Run `vitest -u` to rewrite them, then review the diff. */
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { ledgers } from '../../src/engine/systems/ledgers/scenario.ts';
+import { SECOND, check, ms, pay, runOf } from '../engine/runs.ts';
+
+const [cut, heal] = ledgers.timeline;
+
+test.each([
+  ['longest-chain', 'nakamoto.confirmations', 2, 26, 'confirmed conflict mined read reorg'],
+  [
+    'bft',
+    'tendermint.byzantine',
+    ['mumbai-1'],
+    13,
+    'decided equivocated locked next-round proposed',
+  ],
+] as const)(
+  'mode %s reproduces its golden trace, with every kind of its events',
+  async (mode, field, value, healsAt, kinds) => {
+    const timeline = [
+      cut!,
+      pay(11 * SECOND, 'kabir', 400),
+      pay(11 * SECOND, 'divya', 300),
+      { ...heal!, at: healsAt * SECOND },
+      check(healsAt * SECOND + ms(3000), 'kabir'),
+    ];
+    const scenario = { ...ledgers, clients: ledgers.clients.slice(0, 2), timeline };
+    const settings = [
+      { path: 'services.main.mode', value: mode },
+      { path: `services.main.${field}`, value },
+    ];
+    const run = createSimulation(runOf({ scenario, settings, seed: 1 }), { notes: true });
+    run.runUntil((healsAt + 4) * SECOND);
+    const lines = run.notes.map(({ time, slot, note: { kind, ...facts } }) => {
+      const said = Object.entries(facts).map((fact) => fact.join('='));
+      return [time, ledgers.hosts[slot]!.id, kind, ...said].join(' ');
+    });
+    await expect([...lines, run.traceHash(), ''].join('\n')).toMatchFileSnapshot(`./${mode}.txt`);
+    const seen = new Set(run.notes.map(({ note }) => note.kind.replace('block-', '')));
+    expect([...seen].toSorted().join(' ')).toBe(kinds);
+  },
+);

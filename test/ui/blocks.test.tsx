@@ -1,0 +1,113 @@
+import { act, screen } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import { SECOND, pay, runOf, simulated } from '../engine/runs.ts';
+import type { Intervention } from '../../src/engine/index.ts';
+import {
+  BYZANTINE,
+  MAJORITY,
+  ONLY_THROUGH_MUMBAI,
+} from '../../src/engine/systems/ledgers/scenario.ts';
+import { blockLanes } from '../../src/ui/page/map/block-lanes.ts';
+import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { renderApp } from './render-app.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 15_000 };
+const VOTES = { path: 'strategy', value: 'votes' };
+const DELHI = ['delhi-1', 'delhi-2', 'delhi-3'];
+
+function lanesAt(seconds: number, settings: object[] = [], interventions: Intervention[] = []) {
+  const run = runOf({ scenario: 'ledgers', seed: 1, settings: settings as never, interventions });
+  const simulation = simulated(run, seconds * SECOND);
+  const slice = takeSlice(simulation, run);
+  return {
+    simulation,
+    slice,
+    ...blockLanes(slice.blockTree!, slice, (host) => Number(!DELHI.includes(host))),
+  };
+}
+
+it('each side of a partition has a lane with its own blocks above a common trunk', () => {
+  const { simulation, trunk, lanes } = lanesAt(40);
+  expect(lanes.map(({ hosts }) => hosts.length)).toEqual([3, 4]);
+  for (const { hosts, blocks } of lanes) {
+    const { chain } = simulation.blocks('main').get(hosts[0]!)!;
+    expect(blocks.length).toBeGreaterThan(3);
+    expect([...trunk, ...blocks].map(({ id }) => id)).toEqual(chain.map(({ id }) => id));
+  }
+});
+
+it('after the repair the losing fork is shown as discarded for a while, and the winner’s balance is not stale', () => {
+  const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
+  const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
+  expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
+  expect(after.lanes[0]!.blocks).toEqual(before.lanes[0]!.blocks);
+  expect(after.lanes.map(({ blocks }) => blocks.flatMap(({ phones }) => phones))).toEqual([
+    ['kabir'],
+    ['divya'],
+  ]);
+  expect(after.slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null)).toEqual([true, false]);
+  expect(lanesAt(140).lanes.flatMap(({ blocks }) => blocks)).not.toContainEqual(
+    after.lanes[0]!.blocks[0],
+  );
+});
+
+it('replicas that do not hear each other have a lane each, and the Byzantine one has none', () => {
+  const acts = [
+    { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
+    pay(SECOND, 'kabir', 400),
+    pay(SECOND, 'divya', 300),
+  ];
+  expect(lanesAt(5, [VOTES, BYZANTINE], acts).lanes).toMatchObject([
+    { hosts: DELHI, tally: { have: 4, need: 5 } },
+    { hosts: { length: 3 }, tally: { have: 4, need: 5 } },
+  ]);
+  const { trunk, lanes } = lanesAt(5, [VOTES, BYZANTINE, MAJORITY], acts);
+  expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
+});
+
+it('the page shows heights, votes and undone payments, and the inspector a replica’s blocks and votes', async () => {
+  const house = await renderApp({ free: true, map: <LiveMap /> });
+  const { actions } = house.theatre.app;
+  const playTo = (seconds: number): void => {
+    act(() => actions.play(true));
+    house.until(({ slice }) => slice.time >= seconds * SECOND);
+    act(() => actions.play(false));
+  };
+  actions.openStage('ledgers');
+  house.until(({ scenario, replaying }) => scenario.name === 'ledgers' && replaying === null);
+  actions.setSpeed(20);
+  playTo(40);
+  await screen.findByRole(
+    'img',
+    { name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/ },
+    SOON,
+  );
+  act(() => actions.inspect('delhi-2'));
+  house.until(({ inside }) => inside !== null);
+  await screen.findByRole('table', { name: 'Newest blocks' }, SOON);
+
+  act(() => actions.tune([VOTES]));
+  house.until(
+    ({ slice, inside }) =>
+      slice.blockTree?.replicas[0]?.tally !== undefined &&
+      inside?.replicas[0]?.inside?.protocol === 'tendermint',
+  );
+  await screen.findByRole(
+    'img',
+    { name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes' },
+    SOON,
+  );
+  expect(screen.getAllByText('requests are waiting')).toHaveLength(2);
+  const votes = await screen.findByRole('table', { name: 'Votes of this round' }, SOON);
+  expect(votes.textContent.match(/nil/g)).toHaveLength(3);
+
+  act(() => actions.tune([{ ...VOTES, value: 'chain' }]));
+  playTo(73);
+  await screen.findByRole(
+    'img',
+    { name: /^Blocks\. \d+ blocks discarded: 50 payments undone\. All replicas: height \d+$/ },
+    SOON,
+  );
+});
