@@ -77,13 +77,13 @@ export function offeredAmount(
   index: number,
 ): number {
   const { comparedRuns, scenario } = store.getState();
-  const { kept: valueKind, addsUp } = focusOf(scenario);
+  const { kept: valueKind, addsUp, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
   // Ignore an amount that was chosen for another kind of value.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
-  if (comparedRuns.length === 0 || chosen !== undefined || valueKind !== 'rupees' || addsUp)
-    return wanted;
+  const isBalance = valueKind === 'rupees' && !addsUp && !isFlow;
+  if (comparedRuns.length === 0 || chosen !== undefined || !isBalance) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map((host) => id === owner?.service && host === owner.host),
