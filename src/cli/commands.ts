@@ -1,6 +1,7 @@
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import { battery, batteryUsage } from './battery.ts';
 import { check, checkUsage } from './check.ts';
+import { decide, decideUsage } from './decide.ts';
 import { languageOf, simulateUsage } from './options.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { systemJsonSchema } from './system-schema.ts';
@@ -30,6 +31,7 @@ export const CLI_COMMANDS = {
   swarm: { usage: swarmUsage, run: swarm },
   battery: { usage: batteryUsage, run: battery },
   systems: { usage: systemsUsage, run: systems },
+  decide: { usage: decideUsage, run: decide },
   schema: {
     usage: schemaUsage,
     run: (argv, invocation) => {

@@ -130,7 +130,7 @@ function placeIn(
   return [column === undefined ? problems.line(where) : problems.column(where)];
 }
 
-function textOf(path: string, words: CliWords): string {
+export function textOf(path: string, words: CliWords): string {
   try {
     if (statSync(path).size <= BYTES_MAX) return decoded(readFileSync(path));
   } catch (error) {

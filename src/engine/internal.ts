@@ -71,6 +71,16 @@ export {
   stormOver,
 } from './scenario/failures.ts';
 export type { FailureKind, FailureSpan, GeneratedFailure, Place } from './scenario/failures.ts';
+export * from './decision/decision.ts';
+export * from './decision/cities.ts';
+export * from './decision/grid.ts';
+export * from './decision/year.ts';
+export * from './decision/recommend.ts';
+export * from './decision/cost.ts';
+export * from './decision/ceiling.ts';
+export { parseDecisionFile } from './decision/schema.ts';
+export type { LoadPoint } from './decision/load.ts';
+export type { RunFigures } from './decision/measure.ts';
 export { startPool } from './task-pool.ts';
 export type { OpenTaskWorker, TaskPool } from './task-pool.ts';
 export { answerTask, sampled } from './tasks.ts';

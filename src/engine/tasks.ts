@@ -2,6 +2,8 @@
  * Work that the page and the command line spread over all cores. A task is plain data. Its function yields plain
  * results one at a time, so that progress can be shown, and should end within about a second.
  */
+import { measureLoad } from './decision/load.ts';
+import { measureFailures } from './decision/measure.ts';
 import type { Micros } from './model.ts';
 import { planBattery } from './operate/battery.ts';
 import { searchForBreak } from './operate/break.ts';
@@ -35,6 +37,8 @@ export function sampled({ run, readings, times }: Sample): Sampled {
 }
 
 const TASKS = {
+  grid: measureFailures,
+  load: measureLoad,
   sample: (sample: Sample) => [sampled(sample)],
   incident: (run: TimedRun) => [incidentIn(run)],
   planBattery: (run: Run) => [planBattery(run)],

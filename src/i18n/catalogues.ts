@@ -55,6 +55,12 @@ export const loadDashboard = catalogueLoader({
   hi: () => import('./dashboard/hi.ts'),
 });
 
+export const loadDecide = catalogueLoader({
+  en: () => import('./decide/en.ts'),
+  'hi-Latn': () => import('./decide/hi-latn.ts'),
+  hi: () => import('./decide/hi.ts'),
+});
+
 export const loadDecisions = catalogueLoader({
   en: () => import('./decisions/en.ts'),
   'hi-Latn': () => import('./decisions/hi-latn.ts'),

@@ -264,7 +264,7 @@ const exchanged = (site: Site): Site =>
   Math.abs(site.lon) <= 90 ? { ...site, lon: site.lat, lat: site.lon } : site;
 
 /** Great-circle distance (haversine formula). */
-function kilometres(a: Site, b: Site): number {
+export function kilometres(a: Pick<Site, 'lon' | 'lat'>, b: Pick<Site, 'lon' | 'lat'>): number {
   const radians = (degrees: number): number => (degrees * Math.PI) / 180;
   const [north, east] = [radians(b.lat - a.lat), radians(b.lon - a.lon)];
   const level = Math.cos(radians(a.lat)) * Math.cos(radians(b.lat));

@@ -72,6 +72,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'engine/scenario/library/': engine(...SCENARIO_DATA, 'systems'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
+  'engine/decision/': [
+    ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'reading', 'validation'),
+    'valibot',
+  ],
   'engine/lesson/': [...engine(...RUNS, 'checker', 'reading', 'validation'), 'valibot'],
   'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/types.ts'),
   'engine/systems/': [
@@ -103,7 +107,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'report/': [...ENGINE, 'i18n/'],
   'share/': [...ENGINE, 'fflate'],
   'history-io/': [...ENGINE, 'jsonc-parser'],
-  'scenario-io/': [...ENGINE, 'jsonc-parser'],
+  'scenario-io/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
   'render/': ['atlas/', 'd3', 'topojson-client'],
   ...ordered(
     'worker',
@@ -122,7 +126,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   '*.tsx': [...UI, 'ui/', 'worker/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
-  'cli/': [...CLI, '@valibot/to-json-schema'],
+  'cli/': [...CLI, '@valibot/to-json-schema', 'd3-dsv'],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
   // Benchmarks may import internals: they time parts of the kernel and the worker, and compare the checker with

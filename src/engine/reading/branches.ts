@@ -11,7 +11,8 @@ export function* branchesOf(
   branches: readonly (readonly Intervention[])[],
   until: Micros,
 ): Generator<Simulation> {
-  start.runUntil(Math.min(until, ...branches.flat().map(({ at }) => at - 1)));
+  const first = Math.min(...branches.flat().map(({ at }) => at));
+  if (first <= until) start.runUntil(first - 1);
   for (const interventions of branches) {
     const branch = start.clone();
     for (const one of interventions.toSorted((a, b) => a.at - b.at)) branch.replay(one);

@@ -44,6 +44,7 @@ export const en = {
     swarm: 'Searches random systems and faults for broken guarantees.',
     battery: 'Tests a system against six failures, and answers the readiness checklist.',
     systems: 'Measures the claims of the built-in systems.',
+    decide: 'Recommends a consistency level for your data centres.',
     schema: 'Prints the JSON Schema of scenario files.',
   },
   serve: {

@@ -42,6 +42,7 @@ export const hiLatn: CliMessages = {
     battery:
       'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
+    decide: 'Aapke data centres ke liye consistency level ki salaah deta hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
   },
   serve: {

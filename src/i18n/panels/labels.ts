@@ -91,6 +91,11 @@ export const PANEL_LABELS = {
       means: 'हर वोट, write, जवाब और गड़बड़ी; space-time diagram में भी',
     },
   },
+  decide: {
+    en: { title: 'Decide', means: 'Choose a consistency level for your own data centres' },
+    'hi-Latn': { title: 'Chuniye', means: 'Apne data centres ke liye consistency level' },
+    hi: { title: 'चुनिए', means: 'अपने डेटा सेंटर के लिए consistency level' },
+  },
   glossary: {
     en: { title: 'Glossary', means: 'What each term means, and a run that shows it' },
     'hi-Latn': { title: 'Glossary', means: 'Technical shabdon ka matlab, run ke saath' },

@@ -5,6 +5,7 @@ export const PAGES = {
   systems: 'systems',
   learn: 'learn',
   operate: 'operate',
+  decide: 'decide',
   laboratory: 'lab',
   glossary: 'glossary',
 } as const;

@@ -21,6 +21,7 @@ export interface PanelDescriptor {
 export const PANELS = {
   systems: { place: 'destination' },
   learn: { place: 'destination' },
+  decide: { place: 'destination' },
   break: { place: 'change', freePlayOnly: true, modeless: true },
   why: { place: 'look', ofOneRun: true },
   feed: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },

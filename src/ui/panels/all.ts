@@ -31,6 +31,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   bill: cases,
   histories: { fetch: async () => (await import('./consistency/all.ts')).HistoriesPanel },
   ladder: { fetch: async () => (await import('./consistency/all.ts')).ConsistencyModelsPanel },
+  decide: { fetch: async () => (await import('./decide/decide-panel.tsx')).DecidePanel },
   decisions: {
     fetch: async () => (await import('./decisions/decisions-panel.tsx')).DecisionsPanel,
   },

@@ -6,6 +6,7 @@ export const en = {
     playgroundShort: 'Play',
     systems: 'Systems',
     learn: 'Learn',
+    decide: 'Decide',
     laboratory: 'Laboratory',
     operate: 'Operate',
     glossary: 'Glossary',

@@ -7,6 +7,7 @@ export const hi: NavigationMessages = {
     playgroundShort: 'प्ले',
     systems: 'सिस्टम',
     learn: 'सीखिए',
+    decide: 'चुनिए',
     laboratory: 'लैब',
     operate: 'संचालन',
     glossary: 'शब्दावली',

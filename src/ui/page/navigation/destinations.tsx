@@ -36,7 +36,7 @@ export function Destinations() {
           {text.playgroundShort}
         </span>
       </NavigationLink>
-      {(['systems', 'learn', 'operate'] as const).map((page) => (
+      {(['systems', 'learn', 'decide', 'operate'] as const).map((page) => (
         <NavigationLink
           key={page}
           to={PAGES[page]}

@@ -16,10 +16,14 @@ interface Props {
   readonly columns: readonly string[];
   readonly labels: readonly string[];
   readonly cell: (row: number, column: number) => Cell;
+  readonly tone?: (row: number, column: number) => 'good' | 'fair' | 'bad' | undefined;
+  /** The cell whose details are shown, if pressing a cell shows them beside the grid. */
+  readonly opened?: readonly [row: number, column: number];
   readonly onOpen: (row: number, column: number) => void;
 }
 
-export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Props) {
+export function Grid(props: Props) {
+  const { says, caption, rows, columns, labels, cell, tone, opened, onOpen } = props;
   return (
     <div className="grid">
       <table>
@@ -51,6 +55,8 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
                   <button
                     type="button"
                     disabled={cell(row, column) === null}
+                    data-tone={tone?.(row, column)}
+                    aria-pressed={opened && opened[0] === row && opened[1] === column}
                     onClick={() => onOpen(row, column)}
                   >
                     <span className="sr-only">{`${name}, ${columns[column]}.`}</span>{' '}
@@ -83,8 +89,8 @@ function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }
       ))}
       <span className="sr-only">
         {cell
-          ?.map(
-            ({ text, failed }, i) => `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
+          ?.flatMap(({ text, failed }, i) =>
+            text === '' ? [] : `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
           )
           .join('. ') ?? (cell === null ? says.noRun : says.waiting)}
       </span>

@@ -1,0 +1,226 @@
+/** The `decide` command. The exit code is 1 if no level fits. */
+import { parseArgs } from 'node:util';
+import { dsvFormat } from 'd3-dsv';
+import {
+  DECISION_DATA,
+  DECISION_LEVELS,
+  DECISION_RUNS,
+  DEFAULT_DECISION,
+} from '../engine/internal.ts';
+import { ceilingOf, gridTask, planGrid, recommend, summariseCell } from '../engine/internal.ts';
+import type { Decision, DecisionFile, DecisionLevel } from '../engine/internal.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { en } from '../i18n/decide/en.ts';
+import type { DecideMessages } from '../i18n/decide/en.ts';
+import { hi } from '../i18n/decide/hi.ts';
+import { hiLatn } from '../i18n/decide/hi-latn.ts';
+import { decisionCsv, decisionData } from '../report/decision/data.ts';
+import { loadLines, rupeeLines } from '../report/decision/parts.ts';
+import type { LoadPoints } from '../report/decision/parts.ts';
+import { decisionReport } from '../report/decision/report.ts';
+import {
+  cellFigures,
+  columnName,
+  decisionProblemText,
+  gridNotes,
+} from '../report/decision/text.ts';
+import {
+  basisOf,
+  levelName,
+  noteText,
+  stepNotes,
+  stepRows,
+  verdictOf,
+} from '../report/decision/text.ts';
+import type { Outcome } from '../report/decision/text.ts';
+import { htmlOf } from '../report/html.ts';
+import { isDecisionText, readDecisionFile, resolveDecision } from '../scenario-io/decision-file.ts';
+import { withTable } from '../scenario-io/decision-file.ts';
+import { failed } from '../scenario-io/decision-notes.ts';
+import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
+import { readRoundTripTable } from '../scenario-io/round-trip-table.ts';
+import { decodeDecision, encodeDecision } from '../share/decision.ts';
+import { choice, integerOption, languageOf, optionError } from './options.ts';
+import { textOf } from './source.ts';
+import { runTasks } from './tasks.ts';
+import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
+import type { CommandPrefix, CommandResult } from './usage.ts';
+
+export const decideUsage = (invocation: CommandPrefix): string =>
+  `${invocation('decide')} (FILE.json | MATRIX.csv | LINK) [--sites "A,B,C"] [--data money|stock|merges] [--levels RAFT,QUORUM,...] [--all-pairs] [--load] [--runs N] [--json | --csv | --html] [--lang en|hi-Latn|hi] [--help]`;
+
+const TEXTS = { en, 'hi-Latn': hiLatn, hi };
+const RUNS_MAX = 1000;
+
+function parsed(argv: readonly string[], words: CliWords) {
+  const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
+  try {
+    return parseArgs({
+      args: [...argv],
+      allowPositionals: true,
+      options: {
+        ...{ sites: text, data: text, levels: text, runs: text, lang: text },
+        ...{ 'all-pairs': flag, load: flag, json: flag, csv: flag, html: flag },
+        help: { ...flag, short: 'h' },
+      },
+    });
+  } catch (error) {
+    throw optionError(error, words);
+  }
+}
+
+/** A name with a comma in it is quoted, as in CSV. */
+const listOf = (text: string): string[] =>
+  dsvFormat(',')
+    .parseRows(text.replace(/,\s+"/g, ',"'))
+    .flat()
+    .map((one) => one.trim())
+    .filter(Boolean);
+
+function fileOf(
+  what: string,
+  sites: readonly string[] | undefined,
+  words: CliWords,
+  warnings: DecisionNote[],
+): Noted<DecisionFile> {
+  const link = /(?:^|[?&])decide=([^&#]*)/.exec(what)?.[1];
+  const text = link === undefined ? textOf(what, words) : decodeDecision(link);
+  if (text === null) return failed('bad-link');
+  if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
+  const table = readRoundTripTable(text);
+  if (!table.ok) return table;
+  if (!sites)
+    warnings.push(
+      ...table.value.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
+    );
+  return withTable(DEFAULT_DECISION, table.value, sites ?? table.value.names);
+}
+
+async function measured(decision: Decision, runs: number, text: DecideMessages): Promise<Outcome> {
+  const plan = planGrid(decision);
+  const { rows, columns } = plan;
+  const tasks = rows.flatMap((row) =>
+    Array.from({ length: runs }, (_, i) => gridTask(plan, row, i + 1)),
+  );
+  const of = String(tasks.length * columns.length);
+  const results = await runTasks('grid', tasks, (done) =>
+    text.cli.progress({ done: String(done), of }),
+  );
+  const cells = rows.map((_, row) =>
+    columns.map((__, column) =>
+      summariseCell(results.slice(row * runs, (row + 1) * runs).map((all) => all[column]!)),
+    ),
+  );
+  return { plan, cells, runs, recommendation: recommend(plan, cells) };
+}
+
+/** Columns padded to the width that a terminal gives them, where a combining mark takes none. */
+function aligned(rows: readonly (readonly string[])[]): string {
+  const width = (cell: string): number => cell.replace(/\p{Mn}/gu, '').length;
+  const widths = rows[0]!.map((_, i) => Math.max(...rows.map((row) => width(row[i]!))));
+  const line = (row: readonly string[]) =>
+    row.map((cell, i) => cell + ' '.repeat(widths[i]! - width(cell)));
+  return rows.map((row) => `  ${line(row).join('  ')}`.trimEnd()).join('\n');
+}
+
+function plainText(text: DecideMessages, outcome: Outcome, points: LoadPoints | null): string {
+  const { plan, cells, recommendation, runs } = outcome;
+  const { headline, why, details } = verdictOf(text, outcome);
+  const grid = plan.columns.map((column, i) => [
+    columnName(text, plan.decision, column),
+    ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
+  ]);
+  const levels = plan.rows.map(({ level }) => levelName(text, level));
+  const year = rupeeLines(text, outcome);
+  const load = points && loadLines(text, plan.decision, points);
+  const { safe, available, quick } = text.steps;
+  const blocks = [
+    [
+      `${basisOf(text, runs)}: ${headline}`,
+      text.never[plan.decision.data],
+      why,
+      ...details.map((one) => one.join(': ')),
+    ],
+    [
+      text.steps.title,
+      safe,
+      available,
+      quick,
+      aligned(stepRows(text, recommendation)),
+      stepNotes(text, outcome),
+    ],
+    [text.grid.title, aligned([['', ...levels], ...grid]), text.grid.key, gridNotes(text, plan)],
+    ...(load ? [[text.load.title, aligned([load.head, ...load.rows])]] : []),
+    [
+      `${text.rupees.title} (${text.rupees.assumed})`,
+      aligned([year.head, ...year.rows]),
+      ...year.breakEvens,
+    ],
+  ];
+  return forTerminal(`${blocks.map((lines) => lines.join('\n').trimEnd()).join('\n\n')}\n`);
+}
+
+export async function decide(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | CommandResult> {
+  const language = languageOf(argv);
+  const [words, text] = [CLI_WORDS[language], TEXTS[language]];
+  const { values, positionals } = parsed(argv, words);
+  choice(words, '--lang', values.lang ?? language, Object.keys(TEXTS));
+  if (values.help) return `${decideUsage(invocation)}\n`;
+  const [what, another] = positionals;
+  if (what === undefined || another !== undefined)
+    throw new UsageError(text.cli.whatToDecide({ usage: decideUsage(invocation) }));
+  if ([values.json, values.csv, values.html].filter(Boolean).length > 1)
+    throw new UsageError(text.cli.oneFormat);
+  const runs = integerOption(words, '--runs', values.runs ?? String(DECISION_RUNS), 1, RUNS_MAX);
+  const valueOf = <T>(read: Noted<T>): T => {
+    if (read.ok) return read.value;
+    const advice = read.problem.kind === 'too-many-sites' ? ` ${text.cli.useSites}` : '';
+    const problem = decisionProblemText(text, words.problems, read.problem);
+    throw new UsageError(forTerminal(`${what.slice(0, 200)}: ${problem}${advice}`));
+  };
+  const skipped: DecisionNote[] = [];
+  const { sites, data, levels } = values;
+  const file: DecisionFile = {
+    ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
+    ...(data !== undefined && {
+      data: choice(words, '--data', data, DECISION_DATA) as Decision['data'],
+    }),
+    ...(levels !== undefined && {
+      levels: listOf(levels).map(
+        (level) => choice(words, '--levels', level, DECISION_LEVELS) as DecisionLevel,
+      ),
+    }),
+    ...(values['all-pairs'] && { allPairs: true }),
+  };
+  const { decision, warnings: found } = valueOf(resolveDecision(file));
+  const warnings = [...skipped, ...found];
+  const sentences = warnings.map((one) => forTerminal(noteText(text, one)));
+  // Before the runs, which may take minutes.
+  for (const one of sentences) process.stderr.write(`${words.warnings.line({ text: one })}\n`);
+  const outcome = await measured(decision, runs, text);
+  const load = values.load
+    ? await runTasks(
+        'load',
+        decision.levels.map((level) => ({ decision, level })),
+      )
+    : null;
+  const json = () => ({
+    ...decisionData(outcome),
+    ...(load && {
+      load: load.map((points, i) => ({ level: decision.levels[i], ...ceilingOf(points) })),
+    }),
+  });
+  const printed = (): string => {
+    if (values.json) return `${JSON.stringify(json())}\n`;
+    if (values.csv) return decisionCsv(outcome);
+    if (!values.html) return plainText(text, outcome, load);
+    return htmlOf(
+      decisionReport(text, outcome, { language, warnings, load, encoded: encodeDecision(file) }),
+    );
+  };
+  return { text: printed(), code: outcome.recommendation.chosen ? 0 : 1, complaint: null };
+}

@@ -1,0 +1,61 @@
+/** Rupees: the real request rates, times the measured outcomes of a request, times a price for each outcome. */
+import { sumOf } from './decision.ts';
+import type { Decision, DecisionLevel } from './decision.ts';
+import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
+import { crossingOf, hourlyOf, yearOf } from './year.ts';
+import type { Crossing } from './year.ts';
+
+export interface OutcomeCosts {
+  readonly refused: number;
+  readonly lost: number;
+  readonly late: number;
+}
+
+/** What one hour of a cell's failure costs. */
+export function hourCostOf({ sites, prices, data }: Decision, cell: CellSummary): OutcomeCosts {
+  const anHour = (share: (site: SiteSummary) => number): number =>
+    sumOf(cell.sites, (site, i) => (site.exposed === 0 ? 0 : sites[i]!.rate * 3600 * share(site)));
+  const aLostWrite = prices.writeAmount + (prices.handlingMinutes / 60) * prices.handlingHour;
+  const aTimeout = data === 'money' ? (prices.latePercent / 100) * prices.latePenalty : 0;
+  const aRefusal = (prices.neverReturnPercent / 100) * prices.margin;
+  return {
+    refused: anHour(({ availability }) => 1 - (availability ?? 1)) * aRefusal,
+    lost:
+      anHour((site) => site.lostWrites / site.exposed) *
+      (prices.busyKeysPercent / 100) *
+      aLostWrite,
+    late: anHour((site) => site.timedOutWrites / site.exposed) * aTimeout,
+  };
+}
+
+export const totalOf = ({ refused, lost, late }: OutcomeCosts): number => refused + lost + late;
+
+export interface YearCost extends OutcomeCosts {
+  readonly level: DecisionLevel;
+  readonly machines: number;
+  readonly total: number;
+  /** The hours a year of a data centre cut off at which it costs the same as the level `against`. */
+  readonly breakEven: Crossing | null;
+}
+
+export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
+  const { decision, rows } = plan;
+  const { hours, sites, prices } = decision;
+  const machines = 12 * prices.machineMonth * sumOf(sites, ({ replicas }) => replicas);
+  const hourly = (row: number, part: (costs: OutcomeCosts) => number) =>
+    hourlyOf(plan, cells[row]!, (cell) => part(hourCostOf(decision, cell)));
+  const own = hourly(
+    rows.findIndex(({ level }) => level === against),
+    totalOf,
+  );
+  return rows.map(({ level }, row) => {
+    const year = (part: keyof OutcomeCosts) =>
+      yearOf(
+        hourly(row, (costs) => costs[part]),
+        hours,
+      );
+    const costs = { refused: year('refused'), lost: year('lost'), late: year('late') };
+    const breakEven = crossingOf(own, hourly(row, totalOf), hours, 'off');
+    return { level, ...costs, machines, total: totalOf(costs) + machines, breakEven };
+  });
+}

@@ -1,0 +1,99 @@
+/** Finds the most writes a second of which a level answers 99 % in time: it doubles the rate, then bisects. */
+import { isServed } from '../measure/availability.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { createSimulation } from '../scenario/create.ts';
+import { resolveScenario } from '../scenario/settings.ts';
+import { serviceMicrosOf, sumOf } from './decision.ts';
+import type { Decision, DecisionLevel } from './decision.ts';
+import { percentilesOf } from './grid.ts';
+import { latencyMsOf } from './measure.ts';
+import { CLIENTS_MAX, keyCountOf, levelRun, rateOf } from './scenario.ts';
+
+const IN_TIME = 0.99;
+const FIRST_RATE = 30;
+const BISECTIONS = 4;
+const FROM = 3 * SECOND;
+const TO = 7 * SECOND;
+/** How often the queues are looked at. A prime, so that it keeps step with no timer. */
+const LOOK_EVERY: Micros = 1999;
+/** A machine this busy explains late answers, even where the engine's limit on clients shortened the deadline. */
+const SATURATED = 0.8;
+
+export interface LoadPoint {
+  /** Writes a second that were sent, and that were answered in time. */
+  readonly offered: number;
+  readonly answered: number;
+  readonly holds: boolean;
+  /** Of the answered writes, in ms. */
+  readonly p99: number | null;
+  /** The busiest machine: its data centre's index, its number there from 1, and the share of time that it works. */
+  readonly site: number;
+  readonly replica: number;
+  readonly busy: number;
+}
+
+/** Null if the rate is beyond the engine's limits. */
+function loadAt(decision: Decision, level: DecisionLevel, offered: number): LoadPoint | null {
+  const { sites, deadline } = decision;
+  const total = sumOf(sites, ({ rate }) => rate);
+  // Few clients with long gaps would send in bursts, so use all that there is room for, evenly over the replicas.
+  const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
+  const spare = room - sumOf(sites, ({ replicas }) => replicas);
+  const traffic = sites.map(({ rate, replicas }) => {
+    const clients = replicas * (1 + Math.max(0, Math.floor((spare * rate) / total / replicas)));
+    const gap = Math.min(60 * SECOND, (clients * SECOND * total) / (offered * rate));
+    return { clients: rate === 0 ? 0 : clients, gap };
+  });
+  const serviceMicros = serviceMicrosOf(decision);
+  const shape = { traffic, keys: keyCountOf(traffic), readShare: 0, serviceMicros, end: TO };
+  const run = levelRun(decision, level, shape);
+  if (!resolveScenario(run).ok) return null;
+  const simulation = createSimulation(run, { measured: false });
+  const working = simulation.scenario.hosts.map(() => 0);
+  for (let at = FROM; at < TO; at += LOOK_EVERY) {
+    simulation.runUntil(at);
+    simulation.queues.forEach((length, host) => (working[host]! += Math.min(1, length)));
+  }
+  simulation.runUntil(TO + deadline);
+  const sent = simulation.history.filter(({ invokedAt }) => invokedAt >= FROM);
+  const answered = sent.filter(isServed);
+  const share = answered.length / Math.max(1, sent.length);
+  const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
+  // A client sends again before its deadline if there are too few. Giving up so early says nothing of the level.
+  const cutShort = sent.filter(
+    (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
+  );
+  const holds = share >= IN_TIME;
+  if (!holds && busy < SATURATED && answered.length + cutShort.length >= IN_TIME * sent.length)
+    return null;
+  const machines = sites.flatMap(({ replicas }, site) =>
+    Array.from({ length: replicas }, (_, nth) => ({ site, replica: nth + 1 })),
+  );
+  return {
+    offered,
+    answered: share * rateOf(traffic),
+    holds,
+    p99: percentilesOf(answered.map(latencyMsOf)).p99,
+    ...machines[working.indexOf(Math.max(...working))]!,
+    busy,
+  };
+}
+
+export function* measureLoad({
+  decision,
+  level,
+}: {
+  readonly decision: Decision;
+  readonly level: DecisionLevel;
+}): Generator<LoadPoint> {
+  let [held, failed] = [0, Infinity];
+  for (let left = BISECTIONS; left > 0;) {
+    if (failed < Infinity) left--;
+    const rate = failed < Infinity ? (held + failed) / 2 : 2 * held || FIRST_RATE;
+    const point = loadAt(decision, level, rate);
+    if (point) yield point;
+    if (point?.holds) held = rate;
+    else failed = rate;
+  }
+}

@@ -1,0 +1,231 @@
+/** Builds the scenario of each level. A data centre is a hub with a rack for each replica; clients sit at the hub. */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { ENGINE_REVISION } from '../scenario/types.ts';
+import type { ClientSettings, Fibre, LatencyClass, LatencySpec } from '../scenario/types.ts';
+import type { Run, Scenario, ServiceSettings, Site } from '../scenario/types.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { isSerial } from '../validation/level.ts';
+import { cityNamed, foldedName } from './cities.ts';
+import { DECISION_LIMITS, RUN_END, sumOf } from './decision.ts';
+import type { Decision, DecisionLevel } from './decision.ts';
+
+const PHONES = ['meera', 'kabir', 'divya'];
+export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
+/** The grid's runs have at most this many requests a second for each data centre with clients. */
+const MEAN_RATE_MAX = 10;
+/** A quiet data centre is given this many, so that it has enough requests to count. */
+const RATE_MIN = 3;
+const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
+/** A place that is not on the map stands at its edge, in the sea. */
+const edge = (nth: number) =>
+  nth % 2 === 0
+    ? { lon: 91 - (nth % 4), lat: 7 + nth * 0.8 }
+    : { lon: 66 + (nth % 4), lat: 7 + nth * 0.8 };
+
+const CLASSES =
+  'request copy vote answer beat repair vote-reply beat-reply repair-reply copy-reply';
+
+const constant = (ms: number): LatencySpec => ({
+  kind: 'constant',
+  micros: Math.max(1, Math.round(ms * 1000)),
+});
+
+/** The data centres as sites, in order, with ids that a scenario accepts and that leave room for a link's. */
+function hubsOf({ sites }: Decision): Site[] {
+  const hubs: Site[] = [];
+  let abroad = 0;
+  for (const { id: name } of sites) {
+    const city = cityNamed(name);
+    const plain = name.replace(/[^\w\u00c0-\u1fff\u3040-\ud7ff]+|_/g, ' ').trim();
+    const short = plain.slice(0, 16).trim() || 'site';
+    const wanted = city && foldedName(city.name) === foldedName(name) ? short.toLowerCase() : short;
+    const isTaken = hubs.some(({ id }) => foldedName(id) === foldedName(wanted));
+    const id = isTaken ? `${wanted}_${hubs.length + 1}` : wanted;
+    const isFree = city && !hubs.some(({ lon, lat }) => lon === city.lon && lat === city.lat);
+    const { lon, lat } = isFree ? city : edge(abroad++);
+    hubs.push({ id, lon, lat, region: id });
+  }
+  return hubs;
+}
+
+function networkOf(decision: Decision) {
+  const { sites, roundTripsMs: trips } = decision;
+  const hubs = hubsOf(decision);
+  const hostsAt = hubs.map(({ id }, i) =>
+    sites[i]!.replicas === 1
+      ? [id]
+      : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
+  );
+  // A round trip between two racks crosses a rack's link four times. 0 stands for the engine's own 0.1 ms.
+  const rackMs = trips.map((row, i) =>
+    sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
+  );
+  const racks = hubs.flatMap((hub, i) =>
+    hostsAt[i]!.filter((id) => id !== hub.id).map((id) => ({ id, hub, ms: rackMs[i]! })),
+  );
+  const oneWay = (i: number, j: number): number => trips[i]![j]! / 2 - rackMs[i]! - rackMs[j]!;
+  const pairs = hubs.flatMap((_, i) => hubs.flatMap((__, j) => (i < j ? [[i, j] as const] : [])));
+  const hasShortcut = pairs.some(([i, j]) =>
+    hubs.some((_, k) => k !== i && k !== j && oneWay(i, k) + oneWay(k, j) < oneWay(i, j) + 0.01),
+  );
+  const longest = Math.max(...pairs.map(([i, j]) => oneWay(i, j)));
+  const links = pairs.map(([i, j]): Fibre => {
+    const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
+    if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
+    // Routes follow `latency`, so equal values keep every link direct. Each class of message takes the true time.
+    const classes = Object.fromEntries(
+      CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
+    );
+    return { id: `${a}-${b}`, a, b, latency: constant(longest), classes };
+  });
+  return {
+    hubs,
+    hostsAt,
+    sites: [...hubs, ...racks.map(({ id, hub }) => ({ ...hub, id }))],
+    fibres: [
+      ...links,
+      ...racks.map(({ id, hub, ms }) => ({
+        id: `${id}-link`,
+        a: id,
+        b: hub.id,
+        latency: constant(ms),
+      })),
+    ],
+  };
+}
+
+/** The index of the data centre from which Raft's mean write is shortest. */
+export function leaderSiteOf({ sites, roundTripsMs: trips }: Decision): number {
+  const meanFrom = (leader: number): number => {
+    const toReplicas = sites
+      .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))
+      .toSorted((a, b) => a - b);
+    const majority = toReplicas[Math.floor(toReplicas.length / 2)]!;
+    return sumOf(sites, ({ rate }, i) => rate * (majority + trips[leader]![i]!));
+  };
+  const means = sites.map((_, i) => meanFrom(i));
+  return means.indexOf(Math.min(...means));
+}
+
+/** The clients of one data centre. Each waits for one answer at a time, so `gap` must exceed the deadline. */
+export interface Traffic {
+  readonly clients: number;
+  /** Mean time between a client's requests. */
+  readonly gap: Micros;
+}
+
+export const rateOf = (traffic: readonly Traffic[]): number =>
+  sumOf(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
+
+/** A sample of the real traffic, in about the same proportions. Without a service time, outcomes do not depend on its size. */
+export function gridTrafficOf({ sites, deadline }: Decision): Traffic[] {
+  const active = sites.filter(({ rate }) => rate > 0).length;
+  const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumOf(sites, ({ rate }) => rate));
+  const shortest = 1.2 * deadline;
+  return sites.map(({ rate, replicas }) => {
+    if (rate === 0) return { clients: 0, gap: shortest };
+    const wanted = Math.max(RATE_MIN, rate * scale);
+    const even = replicas * Math.ceil((wanted * shortest) / SECOND / replicas);
+    const clients = Math.min(even, Math.floor(CLIENTS_MAX / active));
+    return { clients, gap: Math.max(shortest, (clients * SECOND) / wanted) };
+  });
+}
+
+export const keyCountOf = (traffic: readonly Traffic[]): number =>
+  Math.min(DECISION_LIMITS.keys, Math.ceil(2 * rateOf(traffic) - 0.001));
+
+function levelSettings(
+  { roundTripsMs, deadline }: Decision,
+  level: DecisionLevel,
+  leader: string,
+): Omit<ServiceSettings, 'hosts' | 'initial'> {
+  if (level === 'RAFT') {
+    const least = Math.round(Math.max(400, 3 * Math.max(...roundTripsMs.flat())) * 1000);
+    const start = { [leader]: { elapsed: 2 * least } };
+    return {
+      mode: 'cp',
+      raft: { electionTimeoutMin: least, electionTimeoutMax: 2 * least, start },
+    };
+  }
+  // A coordinator gives up after 2 s, which must not cut a longer deadline short.
+  const dynamo = deadline > 2 * SECOND && { dynamo: { writeTimeout: deadline } };
+  const read = level === 'EACH_QUORUM' ? 'LOCAL_QUORUM' : level;
+  return { mode: 'tunable', read, write: level, ...dynamo };
+}
+
+export interface RunShape {
+  readonly traffic: readonly Traffic[];
+  readonly keys: number;
+  readonly readShare: number;
+  readonly serviceMicros?: Micros;
+  /** When the clients stop; absent means never. */
+  readonly end?: Micros;
+}
+
+/** The run of a level with seed 1 and no failure. Its first sites are the decision's, in order. */
+export function levelRun(decision: Decision, level: DecisionLevel, shape: RunShape): Run {
+  const { data, deadline } = decision;
+  const { traffic, readShare, serviceMicros, end } = shape;
+  const { hubs, hostsAt, sites, fibres } = networkOf(decision);
+  const prefix = KEY_PREFIX[data];
+  const keys = Array.from({ length: shape.keys }, (_, i) => `${prefix}${i + 1}`);
+  const client = (id: string, site: number, nth: number): ClientSettings => ({
+    id,
+    site: hubs[site]!.id,
+    service: 'main',
+    host: hostsAt[site]![nth % hostsAt[site]!.length]!,
+    access: constant(0),
+    deadline,
+  });
+  const clients = traffic.flatMap(({ clients: length, gap }, site) => {
+    const gapMin = Math.floor(Math.max(gap / 2, Math.min(deadline + 1, 0.9 * gap)));
+    const workload = {
+      kind: 'open-loop' as const,
+      start: SECOND,
+      ...(end !== undefined && { end }),
+      gapMin,
+      gapMax: Math.round(2 * gap - gapMin),
+      keys,
+      readShare,
+      payMin: 1,
+      payMax: data === 'money' ? 20 : 1,
+      ...(data === 'merges' && { change: 'add' as const }),
+    };
+    return Array.from({ length }, (_, nth) => ({
+      ...client(`${hubs[site]!.id}-client-${nth + 1}`, site, nth),
+      deadline: Math.min(deadline, gapMin - 1),
+      workload,
+    }));
+  });
+  const phones = PHONES.slice(0, hubs.length).map((id, site) => ({
+    ...client(id, site, 0),
+    key: keys[0]!,
+  }));
+  const hosts = hostsAt.flat();
+  // Paxos orders the changes of a key itself, and takes no CRDT.
+  const merges = data === 'merges' && !(level !== 'RAFT' && isSerial(level));
+  const service: ServiceSettings = {
+    ...levelSettings(decision, level, hostsAt[leaderSiteOf(decision)]![0]!),
+    hosts,
+    initial: Object.fromEntries(keys.map((key) => [key, data === 'merges' ? 0 : 5000])),
+    ...(data !== 'money' && {
+      keys: { [prefix]: { kind: 'counter', ...(merges && { join: 'merge' }) } },
+    }),
+    ...(serviceMicros !== undefined && { serviceMicros }),
+  };
+  const scenario: Scenario = {
+    version: 1,
+    name: level,
+    duration: RUN_END,
+    detectionDelay: 200_000,
+    sites,
+    fibres,
+    hosts: hosts.map((id) => ({ id, site: id })),
+    services: { main: service },
+    clients: [...clients, ...phones],
+    cuts: [],
+    timeline: [],
+  };
+  return { scenario, settings: [], seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
+}

@@ -1,0 +1,53 @@
+import * as v from 'valibot';
+import { integer, listSchema, micros, number, title } from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { passed } from '../validation/problem.ts';
+import type { Parsed } from '../validation/problem.ts';
+import { parseShape } from '../validation/shape.ts';
+import { respelled } from '../validation/spelling.ts';
+import { DECISION_DATA, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decision.ts';
+import { DEFAULT_DECISION as USUAL, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
+import type { DecisionFile } from './decision.ts';
+
+/** An object of numbers, each of which may be left out. */
+const numbers = (usual: Readonly<Record<string, number>>, least: number, most: number) =>
+  v.exactOptional(
+    v.strictObject(
+      Object.fromEntries(
+        Object.entries(usual).map(([name, value]) => [
+          name,
+          v.exactOptional(number(least, name.endsWith('Percent') ? 100 : most), value),
+        ]),
+      ),
+    ),
+    usual,
+  );
+
+const site = v.strictObject({
+  id: title,
+  replicas: v.exactOptional(integer(1, MOST.replicas), DEFAULT_SITE.replicas),
+  rate: v.exactOptional(number(0, MOST.rate), DEFAULT_SITE.rate),
+});
+
+const roundTrip = v.union([number(0, MOST.roundTripMs), v.null(), v.literal('estimate')]);
+
+const schema = v.strictObject({
+  version: v.literal(1),
+  kind: v.literal('decision'),
+  data: v.exactOptional(v.picklist(DECISION_DATA), USUAL.data),
+  deadline: v.exactOptional(micros(MOST.deadlineMin, MOST.deadline), USUAL.deadline),
+  sites: listSchema(site, MOST.sites),
+  roundTripsMs: v.exactOptional(listSchema(listSchema(roundTrip, MOST.sites), MOST.sites)),
+  levels: v.exactOptional(listSchema(v.picklist(DECISION_LEVELS), LIMITS.strategies), USUAL.levels),
+  allPairs: v.exactOptional(v.boolean(), false),
+  keys: v.exactOptional(integer(1, MOST.keys)),
+  machine: numbers(USUAL.machine, 1, MOST.rate),
+  hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),
+  prices: numbers(USUAL.prices, 0, LIMITS.money),
+});
+
+/** Checks each field on its own, and fills in those that were left out. */
+export function parseDecisionFile(data: unknown): Parsed<DecisionFile> {
+  const parsed = parseShape(schema, respelled(schema, data));
+  return parsed.ok ? passed(parsed.value as unknown as DecisionFile) : parsed;
+}

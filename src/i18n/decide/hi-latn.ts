@@ -1,0 +1,234 @@
+import { count } from '../format.ts';
+import type { DecideMessages } from './en.ts';
+
+export const hiLatn: DecideMessages = {
+  title: 'Kaun sa consistency level?',
+  cities: {},
+  answers: {
+    title: 'Aapka system',
+    change: 'Apna system badaliye',
+    site: 'Data centre',
+    replicas: 'Replicas',
+    rate: 'Requests har second',
+    add: 'Jodiye',
+    addSite: 'Ek aur data centre',
+    remove: (p) => `${p.name} ko hataiye`,
+    roundTrips: 'Round trips, ms',
+    within: (p) => `${p.name} ke andar ka round trip`,
+    between: (p) => `${p.a}–${p.b} ka round trip`,
+    paste: 'Round trips ki table paste kijiye, ya neeche bhariye',
+    pasteHint: 'Spreadsheet, CSV ya Markdown se',
+    tick: (p) => `Table mein ${p.n} jagah hain. Apne data centres tick kijiye.`,
+    open: 'File kholiye',
+    data: 'Data kis tarah ka hai',
+    kinds: { money: 'Paisa', stock: 'Stock', merges: 'Merge hone wala data' },
+    deadline: 'Jawab ki deadline, ms',
+    more: 'Aur levels aur assumptions',
+    levels: 'Kin levels ki tulna ho',
+    allPairs: 'Data centres ki har jodi ka link tod kar bhi chalaiye',
+    keys: 'Requests kitni keys par aati hain (kam keys, zyada conflicts)',
+    hours: 'Saal mein kitne ghante (maana hua)',
+    range: (p) => `${p.least} se ${p.most} tak ka number likhiye.`,
+  },
+  never: {
+    money: 'Yeh kabhi na ho: wahi paisa do baar kharch ho, ya confirmed payment kho jaye.',
+    stock: 'Yeh kabhi na ho: ek hi cheez do baar bike, ya confirmed sale kho jaye.',
+    merges: 'Yeh kabhi na ho: confirmed update kho jaye. Data ek CRDT counter hai.',
+  },
+  troubles: {
+    off: 'Ek shehar cut off',
+    apart: 'Do shehron ka link toota',
+    slow: 'Ek slow replica',
+    storm: 'Toofan',
+  },
+  failures: {
+    none: () => 'Sab theek',
+    off: (p) => `${p.a} cut off`,
+    apart: (p) => `${p.a}, ${p.b} ka link toota`,
+    slow: () => 'Slow replica',
+    storm: () => 'Toofan',
+  },
+  levels: { RAFT: 'Raft' },
+  hours: (p) => `${p.hours}\u00a0ghante`,
+  noAnswer: 'jawab nahi',
+  verdict: {
+    label: 'Salaah',
+    measuring: 'Har level ko har failure mein chalaya ja raha hai…',
+    firstLook: (p) => `Pehli jhalak: har cell ${p.n} baar chalaya`,
+    result: (p) => `Salaah: har cell ${p.n} baar chalaya`,
+    choose: (p) => `${p.level} chuniye`,
+    none: 'In mein se koi level fit nahi hota',
+    nearest: (p) => `Sabse kareeb: ${p.levels}.`,
+    tryOthers:
+      'Raft aur SERIAL guarantee dete hain, agar deadline mein unke round trips ka time ho.',
+    only: 'Yahan sirf yahi level deadline ke andar guarantee deta hai.',
+    mostAvailable: 'Guarantee dene wale levels mein iski availability sabse zyada hai.',
+    quickest: 'Guarantee aur sabse zyada availability wale levels mein yeh sabse tez hai.',
+    costsLabel: 'Iski keemat',
+    costs: (p) =>
+      `Sabse bure haal wale shehar ko saal mein ${p.hours} jawab nahi milta, aur write ka p99 ${p.p99} hai.`,
+    forgone: (p) => `${p.level} mein yeh ${p.hours} aur ${p.p99} hai, par guarantee nahi hai.`,
+    changesLabel: 'Salaah kab badlegi',
+    rival: (p) =>
+      `Agar “${p.failure}” saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
+    ifMerged: (p) => `Agar data merge ho sake, toh ${p.level} bhi chalega.`,
+    ifNotMerged: 'Agar data paise ki tarah merge na ho sake, toh Raft ya SERIAL chahiye.',
+    nothing: 'Kisi ek failure ke ghante badalne se salaah nahi badalti.',
+  },
+  steps: {
+    title: 'Kyun: teen steps',
+    level: 'Level',
+    safe: '1. Jo safe nahi, woh bahar',
+    available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
+    quick: '3. Barabari par, write ka kam p99',
+    calm: (p) =>
+      `Bina failure ke bhi ${p.level} mein ${p.of} mein se ${p.missed} requests ko jawab nahi mila, jo saal ke ${p.hours} bante hain; zyada runs ya zyada keys se yeh badal sakta hai.`,
+    guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,
+    breaks: (p) => `${count(p.n)} baar chalaya; writes khoye: ${p.lost}, double hue: ${p.doubled}`,
+    'not-guaranteed': (p) => `${count(p.n)} baar chalaya, gadbad nahi hui, par guarantee nahi hai`,
+    'too-slow': () => 'Bina failure ke bhi deadline nikal jaati hai',
+  },
+  grid: {
+    title: 'Har level, har failure mein',
+    lead: 'Shehron ka haal aur run dekhne ke liye cell dabaiye.',
+    availability: 'sabse bure shehar ki availability',
+    p99: 'write ka p99',
+    lostMark: 'khoye hue confirmed writes',
+    lost: (p) => `${p.lost} khoye`,
+    key: 'Har cell mein: sabse bure shehar ki availability · write ka p99 · kul khoye hue confirmed writes.',
+    leader: (p) =>
+      `Raft ka leader ${p.name} mein hai, kyunki wahan se average write sabse tez hota hai.`,
+    noPairs:
+      'Jodiyon ke link tod kar nahi chalaya gaya; woh ghante bina failure ke gine gaye hain.',
+  },
+  cell: {
+    city: 'Shehar',
+    availability: 'Availability',
+    read: 'Read p50 / p99',
+    write: 'Write p50 / p99',
+    outage: 'Sabse lamba outage',
+    stale: 'Stale reads',
+    lost: 'Khoye writes',
+    doubled: 'Double writes',
+    summary: (p) =>
+      `${p.n} baar chalaya, aur ginti sabka jod hai. Sabse bure shehar ki availability ${p.least} se ${p.most} rahi. Ek request mein ${p.messages} messages lagte hain. Aise ek ghante ka kharch ${p.rupees} hai.`,
+    noneLost: (p) => `${p.n} baar mein koi write nahi khoya, par sirf isse guarantee nahi banti.`,
+    see: 'Hote hue dekhiye',
+  },
+  load: {
+    title: 'Load: har second kitne writes?',
+    lead: (p) =>
+      `Rate tab tak double hota hai jab tak time par jawab 99% se kam na ho jayein. Machine har message par ${p.time} lagati hai (maana hua).`,
+    rate: 'Ek akeli machine har second itni requests sambhalti hai',
+    busyPercent: 'jab woh itni busy ho, %',
+    ceiling: 'Writes har second',
+    p99: 'Tab ka p99',
+    busiest: 'Sabse busy machine',
+    atLeast: (p) => `${p.rate}; isse aage naapa nahi gaya`,
+    none: 'time par koi nahi',
+    unmeasured: 'naapa nahi gaya',
+    offered: 'Har second bheje gaye writes',
+    answered: 'Har second mile jawab',
+    p99Answered: 'Mile jawabon ka p99, ms',
+  },
+  rupees: {
+    title: 'Rupaye: saal bhar ka kharch',
+    refused: 'Bina jawab ki requests',
+    lost: 'Khoye writes',
+    late: 'Der se hue reversals',
+    machines: 'Machines',
+    total: 'Saal ka kul',
+    breakEven: (p) =>
+      `Agar shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh ${p.level} ka kharch ${p.than} se kam hai.`,
+    always: (p) =>
+      `Shehar kitni bhi der cut off rahein, ${p.level} ka kharch ${p.than} se ${p.cheaper ? 'kam hai' : 'kam nahi hai'}.`,
+    struck: 'Yeh level step 1 mein bahar ho chuka hai.',
+    assumed: 'maana hua',
+    rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
+    prices: {
+      margin: 'Ek request ka margin, ₹',
+      neverReturnPercent: 'Mana hone par na lautne wale customers, %',
+      writeAmount: 'Khoye hue write ki rakam, ₹',
+      handlingMinutes: 'Khoya write suljhane ke minute',
+      handlingHour: 'Suljhane ke ek ghante ka kharch, ₹',
+      busyKeysPercent: 'Simulation jitni busy keys par traffic, %',
+      latePercent: 'Timeout wale payments jo ek din der se reverse hon, %',
+      latePenalty: 'T+1 tak reverse na hua debit, ₹ har din',
+      machineMonth: 'Ek machine, ₹ har mahina',
+    },
+  },
+  take: {
+    print: 'Report print kijiye',
+    title: 'Saath le jaiye',
+    csv: 'Results ka CSV save kijiye',
+    json: 'Results ka JSON save kijiye',
+    file: 'File save kijiye',
+    link: 'Is decision ka link',
+    copy: 'Link copy kijiye',
+    copied: 'Link copy ho gaya.',
+    copyFailed: 'Link select ho gaya hai; keyboard se copy kijiye.',
+  },
+  report: {
+    title: 'Consistency level ka chunav',
+    subtitle: (p) => `${p.sites} · ${p.data} · deadline ${p.deadline}`,
+    prices: 'Keematein',
+    assumptions: 'Kya maana gaya hai',
+    run: 'Ek run 25 s ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
+    traffic: (p) =>
+      `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${p.keys} keys share karte hain. Rupayon ka hisaab aapke apne rates se hai.`,
+    failures:
+      'Do shehron ka link toote toh doosra raasta nahi hota. Slow replica ka link har taraf 50 ms zyada leta hai. Toofan mein delay teen guna hota hai, 5% packets khote hain, aur links baar-baar girte hain.',
+    leftOut: 'Model mein kya nahi hai',
+    limits: [
+      'Jitter, disks aur garbage collection; processor ka time sirf load test mein hai.',
+      'Clock skew, crashes, aur ek saath kai failures.',
+      'Clients ka retry, ya doosre shehar par failover.',
+      'Koi asli product: yeh kitaabi Raft, Paxos aur Dynamo hain. Apna database bhi test kijiye.',
+    ],
+    repeat: 'Dobara chalane ke liye',
+    footer: 'Yeh simulation par naapa gaya hai. Wahi command wahi numbers deti hai.',
+  },
+  notes: {
+    'no-table': () =>
+      'Round trips ki table nahi mili. Pehli row aur pehle column mein jagahon ke naam hone chahiye.',
+    'long-row': (p) =>
+      `Line ${p.line}, ${p.from}: “${p.text}” ke upar koi naam nahi hai. Agar decimal mein comma hai, toh cells ko semicolon ya tab se alag kijiye.`,
+    'bad-cell': (p) =>
+      `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” round trip nahi hai. 30, 30 ms ya 0.03 s ki tarah likhiye, 1 s tak.`,
+    'ambiguous-cell': (p) =>
+      `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” ka comma decimal ka bhi ho sakta hai, hazaar ka bhi. Point laga kar likhiye.`,
+    'cell-twice': (p) =>
+      `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” isi jodi ke pichhle cell se alag hai.`,
+    'unknown-site': (p) => `Table mein “${p.name}” nahi hai. Yeh naam hain: ${p.names}.`,
+    'too-many-sites': (p) => `Yeh ${p.n} data centres hain. Zyada se zyada ${p.limit} chuniye.`,
+    'too-few-sites': () => 'Kam se kam do data centres chahiye.',
+    'site-twice': (p) => `“${p.name}” do baar likha hai.`,
+    'too-many-replicas': (p) =>
+      `${p.n} data centres mein kul ${p.limit} replicas tak ho sakte hain.`,
+    'no-clients': () => 'Kam se kam ek data centre par requests aani chahiye.',
+    'no-levels': () => 'Kam se kam ek level chuniye.',
+    'too-few-replicas': () => 'Level THREE ke liye kam se kam teen replicas chahiye.',
+    'matrix-shape': (p) =>
+      `roundTripsMs mein ${p.n} rows chahiye, aur har row mein ${p.n} numbers: har site ka ek.`,
+    'no-round-trip': (p) =>
+      `${p.a}–${p.b} ka round trip kisi bhi taraf se nahi diya gaya. Khaali cell ya 0 ka matlab hai “naapa nahi gaya”.`,
+    'too-many-hours': () =>
+      `Failures ke ghanton ka jod saal ke ${count(8760)} ghanton se zyada hai.`,
+    'bad-link': () => 'Decision ka yeh link kharab ya adhoora hai.',
+    'sites-of-file': () =>
+      '--sites sirf table mein se chunta hai. Decision file mein sites pehle se likhi hain.',
+    uneven: (p) =>
+      `${p.a}–${p.b} ek taraf se ${p.there} ms hai aur doosri taraf se ${p.back} ms: 10% se zyada fark. Inka average, ${p.ms} ms, liya gaya hai.`,
+    'faster-than-light': (p) =>
+      `Fibre mein light ki speed par bhi ${p.a}–${p.b} mein kam se kam ${p.ms} ms lagte hain. Kahin yeh ek taraf ka time toh nahi?`,
+    estimated: (p) =>
+      `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
+    skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
+  },
+  cli: {
+    whatToDecide: (p) => `Ek decision file, round trips ki table ya link bataiye: ${p.usage}`,
+    oneFormat: '--json, --csv aur --html mein se sirf ek dijiye.',
+    useSites: 'Unke naam --sites "A,B,C" se bataiye.',
+    progress: (p) => `${p.of} mein se ${p.done} run`,
+  },
+};

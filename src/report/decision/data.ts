@@ -1,0 +1,57 @@
+/** A decision's results for programs and spreadsheets. */
+import { yearCostsOf } from '../../engine/internal.ts';
+import type { Percentiles } from '../../engine/internal.ts';
+import { csvOf } from '../csv.ts';
+import type { Outcome } from './text.ts';
+
+/** Null stands for an unanswered request, since JSON has no Infinity. */
+const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
+const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p99) });
+
+export function decisionData({ plan, cells, recommendation, runs }: Outcome) {
+  const { decision, rows, columns, leaderSite } = plan;
+  return {
+    sites: decision.sites,
+    roundTripsMs: decision.roundTripsMs,
+    data: decision.data,
+    deadlineMs: decision.deadline / 1000,
+    runs,
+    leader: decision.sites[leaderSite]!.id,
+    recommended: recommendation.chosen?.level ?? null,
+    nearest: recommendation.nearest.map(({ level }) => level),
+    levels: recommendation.standings.map(({ level, struck, downHours, writeP99 }) => ({
+      level,
+      struck,
+      unansweredHours: downHours,
+      writeP99Ms: finite(writeP99),
+    })),
+    rupees: yearCostsOf(plan, cells, (recommendation.chosen ?? recommendation.nearest[0]!).level),
+    cells: rows.flatMap(({ level }, row) =>
+      columns.flatMap(({ id: failure }, column) =>
+        cells[row]![column]!.sites.map((site, i) => ({
+          level,
+          failure,
+          site: decision.sites[i]!.id,
+          availability: site.availability,
+          readMs: times(site.readMs),
+          writeMs: times(site.writeMs),
+          lostWrites: site.lostWrites,
+          doubledWrites: site.doubledWrites,
+          staleReads: site.staleReads,
+          longestOutageMs: site.outageMs,
+        })),
+      ),
+    ),
+  };
+}
+
+export function decisionCsv(outcome: Outcome): string {
+  const rows = decisionData(outcome).cells.map(({ readMs, writeMs, ...others }) => ({
+    ...others,
+    readP50Ms: readMs.p50,
+    readP99Ms: readMs.p99,
+    writeP50Ms: writeMs.p50,
+    writeP99Ms: writeMs.p99,
+  }));
+  return csvOf([Object.keys(rows[0]!), ...rows.map((row) => Object.values(row))]);
+}

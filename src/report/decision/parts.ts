@@ -1,0 +1,88 @@
+/** The tables that both the page and the report show. */
+import { ceilingOf, yearCostsOf } from '../../engine/internal.ts';
+import type { Decision, LoadPoint } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count, rupees } from '../../i18n/format.ts';
+import { el, table } from '../report.ts';
+import type { ReportElement } from '../report.ts';
+import { hoursText, latency, levelName, percent, siteName, stepRows } from './text.ts';
+import type { Outcome } from './text.ts';
+
+export function stepsTable(text: DecideMessages, { recommendation }: Outcome): ReportElement {
+  const { level, safe, available, quick } = text.steps;
+  const { standings, chosen } = recommendation;
+  const rows = stepRows(text, recommendation).map(([name, ...steps], i) => {
+    const { struck } = standings[i]!;
+    const isChosen = standings[i] === chosen;
+    const tag = struck ? 's' : isChosen ? 'b' : 'span';
+    const cells = steps.map((step, n) =>
+      el(
+        isChosen ? 'td.good' : struck && n === 0 ? 'td.bad' : 'td',
+        n > 0 && struck ? el('s', step) : step,
+      ),
+    );
+    return [el(tag, name), ...cells];
+  });
+  return table([level, safe, available, quick], rows);
+}
+
+/** Each level's year, and when it would be cheaper than the recommended one. */
+export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: Outcome) {
+  const { rupees: says } = text;
+  const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;
+  const years = yearCostsOf(plan, cells, against);
+  const own = years.find(({ level }) => level === against)!;
+  const parts = ['refused', 'lost', 'late', 'machines', 'total'] as const;
+  return {
+    head: [text.steps.level, ...parts.map((part) => says[part])],
+    rows: years.map((year) => [
+      levelName(text, year.level),
+      ...parts.map((part) => rupees(year[part])),
+    ]),
+    breakEvens: years.flatMap(({ level, total, breakEven }, i) => {
+      if (level === against) return [];
+      const names = { level: levelName(text, level), than: levelName(text, against) };
+      const sentence = breakEven
+        ? says.breakEven({
+            ...names,
+            more: breakEven.more,
+            hours: hoursText(text, breakEven.hours),
+          })
+        : says.always({ ...names, cheaper: total < own.total });
+      return recommendation.standings[i]!.struck ? `${sentence} ${says.struck}` : sentence;
+    }),
+  };
+}
+
+/** The points measured so far, by level. */
+export type LoadPoints = readonly (readonly LoadPoint[])[];
+
+export function loadLines(
+  text: DecideMessages,
+  { levels, sites }: Decision,
+  points: LoadPoints,
+  isDone = true,
+) {
+  const { load: says } = text;
+  const rows = levels.map((level, i) => {
+    const { top, isReached } = ceilingOf(points[i] ?? []);
+    if (!top)
+      return [
+        levelName(text, level),
+        isReached ? says.none : isDone ? says.unmeasured : '…',
+        '–',
+        '–',
+      ];
+    const rate = count(top.offered);
+    return [
+      levelName(text, level),
+      isReached ? rate : isDone ? says.atLeast({ rate }) : `${rate}…`,
+      latency(text, top.p99),
+      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${percent(Math.round(top.busy * 100) / 100)})`,
+    ];
+  });
+  return { head: [text.steps.level, says.ceiling, says.p99, says.busiest], rows };
+}
+
+export const priceSource = ({ rupees: says }: DecideMessages, name: string, isUsual: boolean) =>
+  name === 'latePenalty' && isUsual ? says.rbi : says.assumed;

@@ -1,0 +1,131 @@
+import { DEFAULT_PRICES, serviceMicrosOf } from '../../engine/internal.ts';
+import type { Language, Prices } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count } from '../../i18n/format.ts';
+import { exactTime } from '../../i18n/problems.ts';
+import { bullets, el, section, table } from '../report.ts';
+import type { Report } from '../report.ts';
+import { loadLines, priceSource, rupeeLines, stepsTable } from './parts.ts';
+import type { LoadPoints } from './parts.ts';
+import { basisOf, cellFigures, columnName, gridNotes, levelName, noteText } from './text.ts';
+import { siteName, stepNotes, subtitleOf, toneOf, verdictOf } from './text.ts';
+import type { Note, Outcome } from './text.ts';
+
+export interface ReportExtras {
+  readonly language: Language;
+  readonly warnings: readonly Note[];
+  /** The decision as the value of a link. */
+  readonly encoded: string;
+  /** Null unless the load was measured. */
+  readonly load: LoadPoints | null;
+}
+
+/** Failures are the rows here, because there may be many. */
+function gridTable(text: DecideMessages, { plan, cells }: Outcome) {
+  const rows = plan.columns.map((column, i) => [
+    columnName(text, plan.decision, column),
+    ...cells.map((row) => {
+      const [availability, p99, lost] = cellFigures(text, plan, row[i]!);
+      return el(
+        `td.${toneOf(row[i]!)}`,
+        el('b', availability),
+        ` · ${p99}`,
+        lost && [' ', el('b.finding', `✕\u00a0${lost}`)],
+      );
+    }),
+  ]);
+  return table(['', ...plan.rows.map(({ level }) => levelName(text, level))], rows);
+}
+
+export function decisionReport(
+  text: DecideMessages,
+  outcome: Outcome,
+  extras: ReportExtras,
+): Report {
+  const { plan, runs } = outcome;
+  const { decision } = plan;
+  const { report: says, answers } = text;
+  const names = decision.sites.map(({ id }) => siteName(text, id));
+  const { headline, why, details } = verdictOf(text, outcome);
+  const year = rupeeLines(text, outcome);
+  const load = extras.load && loadLines(text, decision, extras.load);
+  const prices = (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => {
+    const value = decision.prices[name];
+    const source = priceSource(text, name, value === DEFAULT_PRICES[name]);
+    return [
+      text.rupees.prices[name],
+      value < 1000 ? String(value) : count(value),
+      el('small', source),
+    ];
+  });
+  const first = [
+    el(
+      'div.lead',
+      el('small', basisOf(text, runs)),
+      el('p', el('strong', headline)),
+      el('p', `${text.never[decision.data]} ${why}`),
+      details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
+    ),
+    section(text.steps.title, stepsTable(text, outcome), el('p.note', stepNotes(text, outcome))),
+    section(
+      text.grid.title,
+      gridTable(text, outcome),
+      el('p.note', `${text.grid.key} ${gridNotes(text, plan)}`),
+    ),
+    section(
+      answers.title,
+      table(
+        [answers.site, answers.replicas, answers.rate, ...names.map((name) => `↔ ${name}`)],
+        decision.sites.map(({ replicas, rate }, i) =>
+          [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
+        ),
+      ),
+      el(
+        'p.note',
+        [`↔ ${answers.roundTrips}.`, ...extras.warnings.map((one) => noteText(text, one))].join(
+          ' ',
+        ),
+      ),
+    ),
+  ];
+  const second = [
+    section(
+      text.rupees.title,
+      table(year.head, year.rows),
+      bullets(year.breakEvens),
+      table([says.prices, '', ''], prices),
+    ),
+    load &&
+      section(
+        text.load.title,
+        table(load.head, load.rows),
+        el('p.note', text.load.lead({ time: exactTime(serviceMicrosOf(decision)) })),
+      ),
+    el(
+      'div.columns',
+      section(
+        says.assumptions,
+        bullets([
+          says.run,
+          says.traffic({ rate: count(plan.rate), keys: count(plan.keys) }),
+          says.failures,
+        ]),
+      ),
+      section(says.leftOut, bullets(says.limits)),
+    ),
+    section(
+      says.repeat,
+      el(
+        'code',
+        `cap-local decide decide=${extras.encoded} --runs ${runs}${load ? ' --load' : ''} --html`,
+      ),
+    ),
+  ];
+  return {
+    language: extras.language,
+    title: says.title,
+    subtitle: subtitleOf(text, decision),
+    pages: [first, second],
+    footer: says.footer,
+  };
+}

@@ -1,0 +1,179 @@
+/** The words and figures of a decision, shared by the page, the report and the terminal. */
+import type { Problem } from '../../engine/index.ts';
+import { DECISION_RUNS, HOURS_A_YEAR, TROUBLES } from '../../engine/internal.ts';
+import type { CellSummary, Decision, DecisionLevel, GridCells } from '../../engine/internal.ts';
+import type { GridColumn, GridPlan, Recommendation } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count, shortTime } from '../../i18n/format.ts';
+import { exactTime, problemText } from '../../i18n/problems.ts';
+import type { ProblemMessages } from '../../i18n/problems/en.ts';
+
+/** A measured grid, with every cell. */
+export interface Outcome {
+  readonly plan: GridPlan;
+  readonly cells: GridCells;
+  readonly recommendation: Recommendation;
+  readonly runs: number;
+}
+
+export interface Note {
+  readonly kind: keyof DecideMessages['notes'];
+  readonly parameters: Problem['parameters'];
+}
+
+export const noteText = (text: DecideMessages, { kind, parameters }: Note): string =>
+  text.notes[kind](parameters as never);
+
+export function decisionProblemText(
+  text: DecideMessages,
+  problems: ProblemMessages,
+  problem: Note | Problem,
+): string {
+  if (!('path' in problem)) return noteText(text, problem);
+  const { line } = problem.parameters;
+  const where = line === undefined ? '' : `${problems.line({ line: String(line) })}: `;
+  return where + problemText(problems, { ...problem, field: problem.path });
+}
+
+export const siteName = ({ cities }: DecideMessages, id: string): string =>
+  Object.hasOwn(cities, id) ? cities[id]! : id;
+
+export const levelName = (text: DecideMessages, level: DecisionLevel): string =>
+  text.levels[level] ?? level;
+
+export function columnName(text: DecideMessages, { sites }: Decision, column: GridColumn): string {
+  const [a = '', b = ''] = column.sites.map((site) => siteName(text, sites[site]!.id));
+  return text.failures[column.kind]({ a, b });
+}
+
+/** Rounds down, so that only all is 100%. */
+export const percent = (share: number | null): string =>
+  share === null ? '–' : `${Math.floor(share * 1000 + 1e-6) / 10}%`;
+
+export function latency(text: DecideMessages, ms: number | null): string {
+  if (ms === null) return '–';
+  return Number.isFinite(ms) ? shortTime(ms * 1000) : text.noAnswer;
+}
+
+export const hoursText = (text: DecideMessages, hours: number): string =>
+  text.hours({
+    hours: hours < 100 ? String(Number(hours.toFixed(hours < 10 ? 2 : 1))) : count(hours),
+  });
+
+export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
+  if (availability < 0.5) return 'bad';
+  return availability < 0.99 ? 'fair' : 'good';
+}
+
+/** Availability, p99, and the lost writes if there are any. */
+export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
+  // Where some were answered, the slowest hundredth is better described by the deadline that it missed.
+  const isLate = cell.writeP99 === Infinity && cell.availability > 0;
+  return [
+    percent(cell.availability),
+    isLate ? `> ${shortTime(plan.decision.deadline)}` : latency(text, cell.writeP99),
+    cell.lostWrites > 0 ? text.grid.lost({ lost: count(cell.lostWrites) }) : '',
+  ] as const;
+}
+
+export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
+  (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ n: runs });
+
+export interface Verdict {
+  readonly headline: string;
+  readonly why: string;
+  readonly details: readonly (readonly [label: string, text: string])[];
+}
+
+export function verdictOf(text: DecideMessages, { plan, recommendation }: Outcome): Verdict {
+  const { verdict: says } = text;
+  const { chosen, standings, byLatency, rival, forgone, nearest } = recommendation;
+  const { data, hours } = plan.decision;
+  if (!chosen) {
+    const levels = nearest.map(({ level }) => levelName(text, level)).join(', ');
+    return {
+      headline: says.none,
+      why: says.nearest({ levels }),
+      details: [[says.changesLabel, says.tryOthers]],
+    };
+  }
+  const figures = ({ level, downHours, writeP99 }: typeof chosen) => ({
+    level: levelName(text, level),
+    hours: hoursText(text, downHours),
+    p99: latency(text, writeP99),
+  });
+  const changes = [
+    rival &&
+      says.rival({
+        level: levelName(text, rival.level),
+        failure: text.troubles[rival.kind],
+        more: rival.more,
+        hours: hoursText(text, rival.hours),
+        assumed: hoursText(text, hours[rival.kind]),
+      }),
+    data === 'merges' ? says.ifNotMerged : forgone && says.ifMerged(figures(forgone)),
+  ].filter(Boolean);
+  const isOnly = standings.filter(({ struck }) => !struck).length === 1;
+  const costs = [says.costs(figures(chosen)), forgone && says.forgone(figures(forgone))];
+  return {
+    headline: says.choose(figures(chosen)),
+    why: isOnly ? says.only : byLatency ? says.quickest : says.mostAvailable,
+    details: [
+      [says.costsLabel, costs.filter(Boolean).join(' ')],
+      [says.changesLabel, changes.join(' ') || says.nothing],
+    ],
+  };
+}
+
+/** A row for each level: its name and its result in each of the three steps. */
+export const stepRows = (text: DecideMessages, { standings }: Recommendation): string[][] =>
+  standings.map(({ level, struck, runs, lostWrites, doubledWrites, downHours, writeP99 }) => {
+    const found = { n: runs, lost: count(lostWrites), doubled: count(doubledWrites) };
+    return [
+      levelName(text, level),
+      struck ? `✕ ${text.steps[struck](found)}` : `✓ ${text.steps.guaranteed(found)}`,
+      hoursText(text, downHours),
+      latency(text, writeP99),
+    ];
+  });
+
+export const gridNotes = (
+  text: DecideMessages,
+  { decision, columns, leaderSite }: GridPlan,
+): string =>
+  [
+    decision.levels.includes('RAFT') &&
+      text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
+    !columns.some(({ kind }) => kind === 'apart') && text.grid.noPairs,
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+/** The hours that weigh the failures. Calm hours are so many that one unanswered request in them counts for much. */
+export function stepNotes(text: DecideMessages, { plan, cells, recommendation }: Outcome): string {
+  const hours = TROUBLES.map(
+    (kind) => `${text.troubles[kind]}: ${hoursText(text, plan.decision.hours[kind])}`,
+  );
+  const calm = recommendation.standings.flatMap(({ level, struck, unanswered: { none } }, row) => {
+    const { sites, worstSite } = cells[row]![0]!;
+    const { requests } = sites[worstSite]!;
+    if (struck || none === 0) return [];
+    const figures = {
+      missed: count(none * requests),
+      of: count(requests),
+      hours: hoursText(text, none * HOURS_A_YEAR),
+    };
+    return text.steps.calm({ level: levelName(text, level), ...figures });
+  });
+  return [`${text.answers.hours} – ${hours.join('; ')}.`, ...calm].join(' ');
+}
+
+export const subtitleOf = (
+  text: DecideMessages,
+  { sites, data, deadline }: Pick<Decision, 'sites' | 'data' | 'deadline'>,
+): string =>
+  text.report.subtitle({
+    sites: sites.map(({ id }) => siteName(text, id)).join(', '),
+    data: text.answers.kinds[data],
+    deadline: deadline % 100_000 === 0 ? exactTime(deadline) : `${deadline / 1000}\u00a0ms`,
+  });

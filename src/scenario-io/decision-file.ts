@@ -1,0 +1,139 @@
+/** Reads a decision file, and completes its round trips. A missing one is a problem, never 0 ms. */
+import { LIMITS } from '../engine/index.ts';
+import {
+  DECISION_LIMITS,
+  DEFAULT_SITE,
+  HOURS_A_YEAR,
+  LOCAL_ROUND_TRIP_MS,
+} from '../engine/internal.ts';
+import { cityNamed, foldedName, parseDecisionFile, sumOf } from '../engine/internal.ts';
+import type { Decision, DecisionFile } from '../engine/internal.ts';
+import { failed } from './decision-notes.ts';
+import type { DecisionNote, Noted } from './decision-notes.ts';
+import { readJson } from './json.ts';
+import { roundTripsAmong } from './round-trip-table.ts';
+import type { RoundTripTable } from './round-trip-table.ts';
+import { kilometres } from './warnings.ts';
+
+/** Milliseconds of round trip for each km between two cities: at the speed of light in glass, and as assumed. */
+const LIGHT_MS = 0.01;
+const ESTIMATE_MS = 0.024;
+/** The two directions may differ by this share without a warning. */
+const UNEVEN = 0.1;
+
+const tenths = (ms: number): number => Math.round(ms * 10) / 10;
+
+function kmBetween(a: string, b: string): number | null {
+  const [one, other] = [cityNamed(a), cityNamed(b)];
+  return one && other ? kilometres(one, other) : null;
+}
+
+/** Null unless both places are known. */
+export function estimatedRoundTrip(a: string, b: string): number | null {
+  const km = kmBetween(a, b);
+  return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
+}
+
+/** True for JSON, however broken; a table has no quoted name before a colon. */
+export const isDecisionText = (text: string): boolean =>
+  text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
+
+export function readDecisionFile(text: string): Noted<DecisionFile> {
+  if (text.length > LIMITS.text) {
+    const parameters = { limit: LIMITS.text, of: 'characters' };
+    return { ok: false, problem: { kind: 'too-large', path: '', parameters } };
+  }
+  const json = readJson(text);
+  if (!json.ok) return json;
+  const file = parseDecisionFile(json.value.value);
+  if (file.ok) return file;
+  const line = json.value.lineOf(file.problem.path);
+  return {
+    ok: false,
+    problem: { ...file.problem, parameters: { ...file.problem.parameters, line } },
+  };
+}
+
+/** The file as JSON, with a line for each data centre and each row of round trips. */
+export function decisionText(file: DecisionFile): string {
+  const fields = Object.entries({ ...file, deadline: `${file.deadline / 1000} ms` }).map(
+    ([name, value]) => {
+      const items: unknown[] =
+        name === 'sites' || name === 'roundTripsMs' ? (value as unknown[]) : [];
+      const lines = items.map((item) => `    ${JSON.stringify(item)}`).join(',\n');
+      return `  "${name}": ${lines === '' ? JSON.stringify(value) : `[\n${lines}\n  ]`}`;
+    },
+  );
+  return `{\n${fields.join(',\n')}\n}\n`;
+}
+
+/** The file with the chosen sites of the table in place of its own. A site that stays keeps its numbers. */
+export function withTable(
+  file: DecisionFile,
+  table: RoundTripTable,
+  chosen: readonly string[],
+): Noted<DecisionFile> {
+  const read = roundTripsAmong(table, chosen);
+  if (!read.ok) return read;
+  const sites = read.value.names.map((id) => ({
+    ...(file.sites.find((site) => foldedName(site.id) === foldedName(id)) ?? DEFAULT_SITE),
+    id,
+  }));
+  return { ok: true, value: { ...file, sites, roundTripsMs: read.value.matrix } };
+}
+
+function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
+  const replicas = sumOf(sites, (site) => site.replicas);
+  const names = sites.map(({ id }) => foldedName(id));
+  const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
+  const n = sites.length;
+  if (n < 2) return failed('too-few-sites');
+  if (twice) return failed('site-twice', { name: twice.id });
+  if (replicas + n > DECISION_LIMITS.nodes)
+    return failed('too-many-replicas', { n, limit: DECISION_LIMITS.nodes - n });
+  if (sites.every(({ rate }) => rate === 0)) return failed('no-clients');
+  if (levels.length === 0) return failed('no-levels');
+  if (levels.includes('THREE') && replicas < 3) return failed('too-few-replicas');
+  if (sumOf(Object.values(hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
+  const isSquare =
+    !roundTripsMs || [roundTripsMs, ...roundTripsMs].every(({ length }) => length === n);
+  return isSquare ? null : failed('matrix-shape', { n });
+}
+
+export interface Resolved {
+  readonly decision: Decision;
+  readonly warnings: readonly DecisionNote[];
+}
+
+/** Checks the whole, and gives each pair one round trip: the mean of the directions that are known. */
+export function resolveDecision(written: DecisionFile): Noted<Resolved> {
+  const parsed = parseDecisionFile(written);
+  if (!parsed.ok) return parsed;
+  const problem = problemOf(parsed.value);
+  if (problem) return problem;
+  const { version: _, kind: __, roundTripsMs: given, ...rest } = parsed.value;
+  const { sites } = rest;
+  const warnings: DecisionNote[] = [];
+  const roundTripsMs = sites.map((_, i) =>
+    sites.map(() => (typeof given?.[i]![i] === 'number' ? given[i][i] : LOCAL_ROUND_TRIP_MS)),
+  );
+  for (const [i, { id: a }] of sites.entries()) {
+    for (const [j, { id: b }] of sites.entries()) {
+      if (j <= i) continue;
+      const both = given ? [given[i]![j], given[j]![i]] : ['estimate'];
+      const known = both.filter((ms): ms is number => typeof ms === 'number' && ms > 0);
+      const [there = 0, back = there] = known;
+      const estimate = both.includes('estimate') ? estimatedRoundTrip(a, b) : null;
+      const ms = there > 0 ? Number(((there + back) / 2).toPrecision(12)) : estimate;
+      if (ms === null) return failed('no-round-trip', { a, b });
+      const least = tenths((kmBetween(a, b) ?? 0) * LIGHT_MS);
+      if (there === 0) warnings.push({ kind: 'estimated', parameters: { a, b, ms } });
+      if (Math.abs(there - back) > UNEVEN * Math.min(there, back) + 1e-9)
+        warnings.push({ kind: 'uneven', parameters: { a, b, there, back, ms } });
+      if (ms < least) warnings.push({ kind: 'faster-than-light', parameters: { a, b, ms: least } });
+      roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
+    }
+  }
+  const decision = { ...rest, roundTripsMs, levels: [...new Set(rest.levels)] };
+  return { ok: true, value: { decision, warnings } };
+}

@@ -1,0 +1,172 @@
+/** Reads a table of round trips as people paste it: from a spreadsheet, a CSV file or a Markdown page. */
+import { dsvFormat } from 'd3-dsv';
+import { DECISION_LIMITS, foldedName } from '../engine/internal.ts';
+import { failed } from './decision-notes.ts';
+import type { DecisionNote, Noted } from './decision-notes.ts';
+
+interface Entry {
+  readonly text: string;
+  readonly line: number;
+}
+
+export interface RoundTripTable {
+  /** The names of the rows and columns, as first written. */
+  readonly names: readonly string[];
+  /** By the folded names of row and column. Cells are read only once their sites are chosen. */
+  readonly entries: ReadonlyMap<string, readonly Entry[]>;
+  /** The names of rows or columns that were left out, such as `Average`. */
+  readonly skipped: readonly string[];
+}
+
+interface Row {
+  readonly cells: readonly string[];
+  readonly line: number;
+}
+
+const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
+const TIME = /^([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?) ?(ms|msec|s|sec|us|μs)?$/i;
+const MS_PER: Readonly<Record<string, number>> = { s: 1000, sec: 1000, us: 0.001, μs: 0.001 };
+const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
+
+const plain = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .replace(/[\u0966-\u096f]/g, (digit) => String(digit.charCodeAt(0) - 0x966))
+    .replace(/^'/, '')
+    .trim();
+
+/** A round trip in ms, or null if none was measured. `1,200` could be 1.2 or 1200. */
+export function roundTripIn(written: string): number | null | 'bad-cell' | 'ambiguous-cell' {
+  const text = plain(written);
+  if (NOT_MEASURED.test(text)) return null;
+  const [, number, unit = ''] = TIME.exec(text) ?? [];
+  if (number === undefined) return 'bad-cell';
+  if (/^[1-9],\d{3}$/.test(number)) return 'ambiguous-cell';
+  const ms = Number(number.replace(',', '.')) * (MS_PER[unit.toLowerCase()] ?? 1);
+  return ms >= 0 && ms <= DECISION_LIMITS.roundTripMs ? Number(ms.toPrecision(12)) : 'bad-cell';
+}
+
+const isTime = (cell: string): boolean => TIME.test(plain(cell));
+const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
+
+/** Drops Markdown's emphasis, and a unit after a name. */
+const tidied = (cell: string): string =>
+  cell
+    .replace(/[\s\u200b]+/g, ' ')
+    .trim()
+    .replace(/^(\*\*|__|`)(.+)\1$/, '$2')
+    .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
+
+function delimited(text: string, delimiter: string): Row[] {
+  let line = 1;
+  return dsvFormat(delimiter).parseRows(text, (cells) => {
+    const row = { cells: cells.map(tidied), line };
+    line += cells.join('').split('\n').length;
+    return row;
+  });
+}
+
+const split = (text: string, between: RegExp): Row[] =>
+  text.split('\n').map((line, i) => ({
+    cells: line
+      .trim()
+      .replace(/^\|/, '')
+      .split(between)
+      .map((cell) => tidied(cell.replaceAll('\\|', '|'))),
+    line: i + 1,
+  }));
+
+/** Splits the text in the way that gives the most rows of a name and times. */
+function rowsOf(text: string): Row[] {
+  const ways = [
+    ...['\t', ';', ','].flatMap((mark) => (text.includes(mark) ? [delimited(text, mark)] : [])),
+    ...(text.includes('|') ? [split(text, /(?<!\\)\|/)] : []),
+  ];
+  const times = (rows: readonly Row[]): number =>
+    rows.filter(({ cells }) => cells.some(isName) && cells.some(isTime)).length;
+  const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
+  if (times(best) > 0) return best;
+  // Columns lined up with spaces. Single spaces separate them only if no name has one.
+  const [wide, narrow] = [split(text, / {2,}/), split(text, / +(?!m?s\b)/)];
+  return times(narrow) > times(wide) ? narrow : wide;
+}
+
+const keyOf = (from: string, to: string): string => `${foldedName(from)}\n${foldedName(to)}`;
+
+export function readRoundTripTable(written: string): Noted<RoundTripTable> {
+  const rows = rowsOf(written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n'));
+  const dataRows = rows.filter(({ cells }) => cells.some(isTime));
+  const labels = new Set(dataRows.map(({ cells }) => foldedName(cells.find(isName) ?? '')));
+  const entries = new Map<string, Entry[]>();
+  const [ofColumns, ofRows] = [new Map<string, string>(), new Map<string, string>()];
+  const skipped = new Set<string>();
+  const isSite = (name: string): boolean => !SUMMARY.test(foldedName(name)) || !skipped.add(name);
+  let head: readonly string[] = [];
+  let headNames = new Set<string>();
+  for (const { cells, line } of rows) {
+    const at = cells.findIndex(isName);
+    const [from, names] = [cells[at], cells.filter(isName).map(foldedName)];
+    if (from === undefined) continue;
+    if (
+      !cells.some(isTime) &&
+      !(headNames.has(names[0]!) && !names.slice(1).some((one) => labels.has(one)))
+    ) {
+      // A page may have several tables, each with its own header. Any other line without times is a title.
+      const isHead =
+        names.slice(1).some((one) => labels.has(one)) || (cells[0] === '' && labels.has(names[0]!));
+      if (isHead || (entries.size === 0 && names.length > 1 && labels.size === 1)) {
+        // A header that was copied without its empty corner begins with the first column's name.
+        const widest = Math.max(0, ...dataRows.slice(0, 100).map((row) => row.cells.length));
+        const hasNoCorner = at === 0 && cells.length < widest && labels.has(names[0]!);
+        head = hasNoCorner ? ['', ...cells] : cells;
+        headNames = new Set(head.slice(1).map(foldedName));
+      }
+      continue;
+    }
+    if (head.length === 0 || !isSite(from)) continue;
+    if (!ofRows.has(foldedName(from))) ofRows.set(foldedName(from), from);
+    for (const [column, text] of cells.entries()) {
+      const to = head[column] ?? '';
+      if (column <= at) continue;
+      if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
+      if (to === '' || !isSite(to) || !(isTime(text) || labels.has(foldedName(to)))) continue;
+      if (!ofColumns.has(foldedName(to))) ofColumns.set(foldedName(to), to);
+      const known = entries.get(keyOf(from, to));
+      if (known) known.push({ text, line });
+      else entries.set(keyOf(from, to), [{ text, line }]);
+    }
+  }
+  const names = new Map(ofRows);
+  for (const [folded, name] of ofColumns) if (!names.has(folded)) names.set(folded, name);
+  if (entries.size === 0 || names.size < 2) return failed('no-table');
+  return { ok: true, value: { names: [...names.values()], entries, skipped: [...skipped] } };
+}
+
+/** The table's names for these, and the round trips between them as written: null where there is none. */
+export function roundTripsAmong(
+  { names, entries }: RoundTripTable,
+  chosen: readonly string[],
+): Noted<{ readonly names: readonly string[]; readonly matrix: (number | null)[][] }> {
+  const limit = DECISION_LIMITS.sites;
+  if (chosen.length > limit) return failed('too-many-sites', { n: chosen.length, limit });
+  const own = chosen.map((name) => names.find((one) => foldedName(one) === foldedName(name)));
+  const name = chosen[own.indexOf(undefined)];
+  if (name !== undefined)
+    return failed('unknown-site', { name, names: names.slice(0, 60).join(', ') });
+  let problem: DecisionNote | undefined;
+  const cell = (from: string, to: string): number | null => {
+    let found: number | null = null;
+    for (const { text, line } of entries.get(keyOf(from, to)) ?? []) {
+      const ms = roundTripIn(text);
+      const parameters = { line, from, to, text: text.slice(0, 40) };
+      if (typeof ms === 'string') problem ??= { kind: ms, parameters };
+      else if (ms && found && ms !== found) problem ??= { kind: 'cell-twice', parameters };
+      // Providers write 0 for "not measured".
+      else found ||= ms || null;
+    }
+    return found;
+  };
+  const sites = own as string[];
+  const matrix = sites.map((from) => sites.map((to) => cell(from, to)));
+  return problem ? { ok: false, problem } : { ok: true, value: { names: sites, matrix } };
+}

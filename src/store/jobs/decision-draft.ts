@@ -1,0 +1,111 @@
+/** The answers of the decision view, as they are being edited. */
+import { createStore } from 'zustand/vanilla';
+import { LIMITS } from '../../engine/index.ts';
+import type { Problem } from '../../engine/index.ts';
+import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../engine/internal.ts';
+import type { DecisionFile } from '../../engine/internal.ts';
+import { decoded } from '../../scenario-io/decode.ts';
+import { isDecisionText, readDecisionFile, withTable } from '../../scenario-io/decision-file.ts';
+import { failed } from '../../scenario-io/decision-notes.ts';
+import type { DecisionNote, Noted } from '../../scenario-io/decision-notes.ts';
+import { readRoundTripTable } from '../../scenario-io/round-trip-table.ts';
+import type { RoundTripTable } from '../../scenario-io/round-trip-table.ts';
+import { decodeDecision } from '../../share/decision.ts';
+
+export {
+  decisionText,
+  estimatedRoundTrip,
+  resolveDecision,
+} from '../../scenario-io/decision-file.ts';
+export { roundTripIn } from '../../scenario-io/round-trip-table.ts';
+export { encodeDecision } from '../../share/decision.ts';
+
+/** Of a table with more places than this, the user ticks some. */
+export const TAKEN_WHOLE = 6;
+
+export interface Draft {
+  readonly file: DecisionFile;
+  /** The table that was pasted last, and which of its names are ticked. */
+  readonly table: RoundTripTable | null;
+  readonly ticked: readonly string[];
+  /** Why the last table, file or link was not taken. `file` is then as it was before. */
+  readonly problem: DecisionNote | Problem | null;
+}
+
+type RoundTrip = number | null | 'estimate';
+
+const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
+  sites.map((_, i) =>
+    sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
+  );
+
+/** What the form shows for a pair: the mean of the directions that are known. */
+export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
+  const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
+    (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),
+  );
+  return known.length === 0 ? null : Number(((known[0]! + known.at(-1)!) / 2).toPrecision(12));
+}
+
+export function createDraft() {
+  const store = createStore<Draft>(() => ({
+    file: DEFAULT_DECISION,
+    table: null,
+    ticked: [],
+    problem: null,
+  }));
+  const take = (read: Noted<DecisionFile>, more: Partial<Draft> = { table: null }): void =>
+    store.setState(
+      read.ok ? { file: read.value, problem: null, ...more } : { problem: read.problem, ...more },
+    );
+  const edit = (change: Partial<DecisionFile>): void =>
+    store.setState(({ file }) => ({ file: { ...file, ...change }, problem: null }));
+  const tick = (ticked: readonly string[], table = store.getState().table!): void =>
+    take(withTable(store.getState().file, table, ticked), { table, ticked });
+  const read = (text: string): void => {
+    if (text.length > LIMITS.text || isDecisionText(text)) return take(readDecisionFile(text));
+    const table = readRoundTripTable(text);
+    if (!table.ok) return take(table);
+    const { names } = table.value;
+    const known = names.filter((name) => cityNamed(name));
+    tick(
+      [names, known, []].find(({ length }) => length <= TAKEN_WHOLE)!,
+      table.value,
+    );
+  };
+  return {
+    store,
+    edit,
+    tick,
+    /** Takes a pasted table or decision. */
+    read,
+    readFile: async (file: Blob): Promise<void> =>
+      read(decoded(new Uint8Array(await file.slice(0, 4 * LIMITS.text).arrayBuffer()))),
+    readLink(value: string): void {
+      const text = decodeDecision(value);
+      take(text === null ? failed('bad-link') : readDecisionFile(text));
+    },
+    /** An emptied field is left to the estimate. */
+    setRoundTrip(i: number, j: number, ms: number | null): void {
+      const roundTripsMs = matrixOf(store.getState().file);
+      roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms ?? 'estimate';
+      edit({ roundTripsMs });
+    },
+    addSite(id: string): void {
+      const { file } = store.getState();
+      const sites = [...file.sites, { id, ...DEFAULT_SITE }];
+      const rows = matrixOf(file).map((row): RoundTrip[] => [...row, 'estimate']);
+      edit({ sites, roundTripsMs: [...rows, sites.map(() => 'estimate')] });
+      store.setState({ table: null });
+    },
+    removeSite(index: number): void {
+      const { file } = store.getState();
+      const roundTripsMs = matrixOf(file).map((row) => row.toSpliced(index, 1));
+      edit({
+        sites: file.sites.toSpliced(index, 1),
+        roundTripsMs: roundTripsMs.toSpliced(index, 1),
+      });
+      store.setState({ table: null });
+    },
+  };
+}

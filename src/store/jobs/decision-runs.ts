@@ -1,0 +1,156 @@
+/** Measures a decision's grid and its load on all cores. A run that was made once is not made again. */
+import { createStore } from 'zustand/vanilla';
+import { DECISION_RUNS, FIRST_LOOK_RUNS, gridTask, summariseCell } from '../../engine/internal.ts';
+import type { CellSummary, Decision, GridPlan, LoadPoint } from '../../engine/internal.ts';
+import type { RunFigures, TaskPool } from '../../engine/internal.ts';
+import { startTasks } from '../../worker/batch/client.ts';
+
+export type Status = 'running' | 'stopped' | 'done' | 'failed';
+
+export interface GridState {
+  readonly plan: GridPlan | null;
+  /** By row and column; null until a cell's first run is in. */
+  readonly cells: readonly (readonly (CellSummary | null)[])[];
+  /** The seeds that every cell shows, from 1; 0 until the first look is complete or the runs are stopped. */
+  readonly runs: number;
+  readonly done: number;
+  readonly status: Status;
+}
+
+/** The page is told of new results at most this often, in ms. */
+const SHOW_EVERY = 200;
+/** The runs of this many levels' scenarios are remembered. */
+const ROWS_REMEMBERED = 24;
+
+/** A cell's runs by seed, from 1 at index 0. There may be gaps, as workers finish in any order. */
+type Seeds = RunFigures[];
+
+function unbroken(seeds: Seeds): number {
+  let count = 0;
+  while (seeds[count]) count++;
+  return count;
+}
+
+export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
+  const store = createStore<GridState>(() => ({
+    plan: null,
+    cells: [],
+    runs: 0,
+    done: 0,
+    status: 'stopped',
+  }));
+  const remembered = new Map<string, Map<string, Seeds>>();
+  const summaries = new WeakMap<Seeds, CellSummary>();
+  let figures: Seeds[][] = [];
+  let pool: TaskPool | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const recall = ({ rows }: GridPlan): Seeds[][] =>
+    rows.map(({ run, failures }) => {
+      const key = JSON.stringify(run);
+      const row = remembered.get(key) ?? new Map<string, Seeds>();
+      remembered.delete(key);
+      remembered.set(key, row);
+      if (remembered.size > ROWS_REMEMBERED) remembered.delete(remembered.keys().next().value!);
+      return failures.map((failure) => {
+        const name = JSON.stringify(failure);
+        return row.get(name) ?? row.set(name, []).get(name)!;
+      });
+    });
+
+  const show = (status: Status, plan = store.getState().plan): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    const least = Math.min(...figures.flat().map(unbroken));
+    // The first look stays until the result is there, so that the advice does not flicker.
+    const isLooking = status === 'running' && least < seeds;
+    const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
+    const cells = figures.map((row) =>
+      row.map((cell) => {
+        const count = runs || unbroken(cell);
+        if (count > 0 && summaries.get(cell)?.runs !== count)
+          summaries.set(cell, summariseCell(cell.slice(0, count)));
+        return summaries.get(cell) ?? null;
+      }),
+    );
+    const done = figures.flat().reduce((sum, cell) => sum + cell.filter(Boolean).length, 0);
+    store.setState({ plan, cells, runs, done, status: least === seeds ? 'done' : status });
+  };
+
+  const stop = (): void => {
+    pool?.stop();
+    if (store.getState().status === 'running') show('stopped');
+  };
+
+  const measure = (plan: GridPlan): void => {
+    pool?.stop();
+    figures = recall(plan);
+    const work = Array.from({ length: seeds }, (_, i) =>
+      plan.rows.flatMap(({ run, failures }, row) => {
+        const missing = failures.flatMap((__, column) =>
+          figures[row]![column]![i] ? [] : [column],
+        );
+        const task = gridTask(
+          plan,
+          { run, failures: missing.map((column) => failures[column]!) },
+          i + 1,
+        );
+        return missing.length > 0
+          ? [{ task, i, cells: missing.map((column) => figures[row]![column]!) }]
+          : [];
+      }),
+    ).flat();
+    show('running', plan);
+    const own = start(
+      'grid',
+      work.map(({ task }) => task),
+      (result, task, nth) => {
+        const { cells, i } = work[task]!;
+        cells[nth]![i] = result;
+        timer ??= setTimeout(() => show('running'), SHOW_EVERY);
+      },
+    );
+    pool = own;
+    own.finished.then(
+      (isWhole) => isWhole && pool === own && show('done'),
+      () => pool === own && show('failed'),
+    );
+  };
+  return { store, measure, stop };
+}
+
+export interface LoadState {
+  /** What the points were measured for. */
+  readonly key: string;
+  /** By level. */
+  readonly points: readonly (readonly LoadPoint[])[];
+  readonly status: Status;
+}
+
+/** Hours, prices and the grid's own settings do not affect the load. */
+export const loadKeyOf = ({ data, deadline, sites, roundTripsMs, levels, machine }: Decision) =>
+  JSON.stringify([data, deadline, sites, roundTripsMs, levels, machine]);
+
+export function createLoadRuns(start = startTasks) {
+  const store = createStore<LoadState>(() => ({ key: '', points: [], status: 'stopped' }));
+  let pool: TaskPool | undefined;
+  const stop = (): void => {
+    pool?.stop();
+    if (store.getState().status === 'running') store.setState({ status: 'stopped' });
+  };
+  const measure = (decision: Decision): void => {
+    const key = loadKeyOf(decision);
+    if (store.getState().key === key && store.getState().status === 'done') return;
+    pool?.stop();
+    store.setState({ key, points: decision.levels.map(() => []), status: 'running' });
+    const tasks = decision.levels.map((level) => ({ decision, level }));
+    pool = start('load', tasks, (point, level) =>
+      store.setState(({ points }) => ({ points: points.with(level, [...points[level]!, point]) })),
+    );
+    pool.finished.then(
+      (isWhole) => isWhole && store.setState({ status: 'done' }),
+      () => store.setState({ status: 'failed' }),
+    );
+  };
+  return { store, measure, stop };
+}

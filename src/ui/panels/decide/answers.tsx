@@ -1,0 +1,309 @@
+/** The form: data centres and their traffic, round trips, the kind of data, and the deadline. */
+import { useState } from 'react';
+import { CITY_NAMES, DECISION_DATA, DECISION_LEVELS } from '../../../engine/internal.ts';
+import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.ts';
+import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../../engine/internal.ts';
+import type { DecisionFile, DecisionSite } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { levelName, siteName } from '../../../report/decision/text.ts';
+import {
+  TAKEN_WHOLE,
+  estimatedRoundTrip,
+  roundTripIn,
+} from '../../../store/jobs/decision-draft.ts';
+import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
+import type { Draft } from '../../../store/jobs/decision-draft.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { draft } from './jobs.ts';
+import { NumberField } from './number-field.tsx';
+
+interface Props {
+  readonly text: DecideMessages;
+  readonly file: DecisionFile;
+}
+
+const toggled = <T,>(all: readonly T[], chosen: readonly T[], one: T): T[] =>
+  all.filter((each) => chosen.includes(each) !== (each === one));
+
+export function Answers(
+  props: Props & Pick<Draft, 'table' | 'ticked'> & { readonly keys: number | undefined },
+) {
+  const { text, file } = props;
+  const { answers: says } = text;
+  return (
+    <>
+      <Paste {...props} />
+      <Sites text={text} file={file} />
+      <RoundTrips text={text} file={file} />
+      <fieldset className="decide-kinds">
+        <legend>{says.data}</legend>
+        {DECISION_DATA.map((data) => (
+          <label key={data} className="choice">
+            <input
+              type="radio"
+              name="decide-data"
+              checked={file.data === data}
+              onChange={() => draft.edit({ data })}
+            />
+            {says.kinds[data]}
+          </label>
+        ))}
+      </fieldset>
+      <NumberField
+        text={text}
+        label={says.deadline}
+        hint=""
+        value={file.deadline / 1000}
+        range={[MOST.deadlineMin / 1000, MOST.deadline / 1000]}
+        onChange={(ms) => draft.edit({ deadline: Math.round(ms * 1000) })}
+      />
+      <More text={text} file={file} keys={props.keys} />
+    </>
+  );
+}
+
+function Paste({ text, table, ticked }: Props & Pick<Draft, 'table' | 'ticked'>) {
+  const { answers: says } = text;
+  return (
+    <div className="decide-paste">
+      <label>
+        <b>{says.paste}</b>
+        <textarea
+          rows={2}
+          wrap="off"
+          spellCheck={false}
+          placeholder={says.pasteHint}
+          onChange={({ target }) =>
+            target.value.trim() === '' ? draft.edit({}) : draft.read(target.value)
+          }
+          // A second table replaces the first.
+          onPaste={({ currentTarget }) =>
+            currentTarget.value.includes('\n') && currentTarget.select()
+          }
+        />
+      </label>
+      <label className="file link">
+        {says.open}
+        <input
+          type="file"
+          className="sr-only"
+          onChange={({ target }) => {
+            const [chosen] = target.files ?? [];
+            if (chosen) void draft.readFile(chosen).finally(() => (target.value = ''));
+          }}
+        />
+      </label>
+      {table && table.names.length > TAKEN_WHOLE && (
+        <fieldset>
+          <legend>{says.tick({ n: table.names.length })}</legend>
+          <div className="decide-ticks">
+            {table.names.slice(0, 500).map((name) => (
+              <label key={name} className="choice">
+                <input
+                  type="checkbox"
+                  checked={ticked.includes(name)}
+                  onChange={() => draft.tick(toggled(table.names, ticked, name))}
+                />
+                {name}
+              </label>
+            ))}
+          </div>
+        </fieldset>
+      )}
+    </div>
+  );
+}
+
+function Sites({ text, file: { sites } }: Props) {
+  const { answers: says } = text;
+  const [added, setAdded] = useState('');
+  const change = (i: number, part: Partial<DecisionSite>): void =>
+    draft.edit({ sites: sites.with(i, { ...sites[i]!, ...part }) });
+  return (
+    <>
+      <table className="decide-form">
+        <thead>
+          <tr>
+            <th scope="col">{says.site}</th>
+            <th scope="col">{says.replicas}</th>
+            <th scope="col" colSpan={2}>
+              {says.rate}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {sites.map(({ id, replicas, rate }, i) => {
+            const name = siteName(text, id);
+            return (
+              <tr key={i}>
+                <th scope="row">{name}</th>
+                <td>
+                  <NumberField
+                    text={text}
+                    label={`${name}: ${says.replicas}`}
+                    value={replicas}
+                    range={[1, MOST.replicas]}
+                    isWhole
+                    onChange={(value) => change(i, { replicas: value })}
+                  />
+                </td>
+                <td>
+                  <NumberField
+                    text={text}
+                    label={`${name}: ${says.rate}`}
+                    value={rate}
+                    range={[0, MOST.rate]}
+                    onChange={(value) => change(i, { rate: value })}
+                  />
+                </td>
+                <td>
+                  <button
+                    type="button"
+                    className="decide-remove"
+                    aria-label={says.remove({ name })}
+                    onClick={() => draft.removeSite(i)}
+                  >
+                    <ToolIcon kind="close" />
+                  </button>
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {sites.length < MOST.sites && (
+        <form
+          className="decide-add"
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (added.trim() !== '') draft.addSite(added.trim());
+            setAdded('');
+          }}
+        >
+          <input
+            aria-label={says.addSite}
+            placeholder={says.addSite}
+            list="decide-cities"
+            maxLength={60}
+            value={added}
+            onChange={({ target }) => setAdded(target.value)}
+          />
+          <datalist id="decide-cities">
+            {CITY_NAMES.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </datalist>
+          <button type="submit" className="button quiet">
+            {says.add}
+          </button>
+        </form>
+      )}
+    </>
+  );
+}
+
+function RoundTrips({ text, file }: Props) {
+  const { answers: says } = text;
+  const { sites, roundTripsMs } = file;
+  const names = sites.map(({ id }) => siteName(text, id));
+  const field = (i: number, j: number) => {
+    const isLeft = !roundTripsMs || roundTripsMs[i]?.[j] === 'estimate';
+    const estimate = isLeft ? estimatedRoundTrip(sites[i]!.id, sites[j]!.id) : null;
+    const assumed = i === j ? LOCAL_ROUND_TRIP_MS : estimate;
+    return (
+      <NumberField
+        text={text}
+        label={
+          i === j ? says.within({ name: names[i]! }) : says.between({ a: names[i]!, b: names[j]! })
+        }
+        value={shownRoundTrip(file, i, j)}
+        range={[0, MOST.roundTripMs]}
+        placeholder={assumed === null ? '?' : `≈ ${assumed}`}
+        parse={roundTripIn}
+        onChange={(ms) => draft.setRoundTrip(i, j, ms)}
+        onEmpty={() => draft.setRoundTrip(i, j, null)}
+      />
+    );
+  };
+  return (
+    <div className="table-place">
+      <table className="decide-form">
+        <thead>
+          <tr>
+            <th scope="col">{says.roundTrips}</th>
+            {names.map((name, j) => (
+              <th key={j} scope="col" className="decide-name">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((name, i) => (
+            <tr key={i}>
+              <th scope="row">{name}</th>
+              {names.map((_, j) => (
+                <td key={j}>{j >= i && field(i, j)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function More({ text, file, keys }: Props & { readonly keys: number | undefined }) {
+  const { answers: says } = text;
+  return (
+    <details>
+      <summary>{says.more}</summary>
+      <fieldset className="decide-kinds">
+        <legend>{says.levels}</legend>
+        {DECISION_LEVELS.map((level) => (
+          <label key={level} className="choice">
+            <input
+              type="checkbox"
+              checked={file.levels.includes(level)}
+              onChange={() => draft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })}
+            />
+            {levelName(text, level)}
+          </label>
+        ))}
+      </fieldset>
+      {file.sites.length > MOST.sitesWithPairs && (
+        <label className="choice">
+          <input
+            type="checkbox"
+            checked={file.allPairs}
+            onChange={() => draft.edit({ allPairs: !file.allPairs })}
+          />
+          {says.allPairs}
+        </label>
+      )}
+      <NumberField
+        text={text}
+        label={says.keys}
+        hint={text.rupees.assumed}
+        value={file.keys ?? keys ?? null}
+        range={[1, MOST.keys]}
+        isWhole
+        onChange={(value) => draft.edit({ keys: value })}
+      />
+      <fieldset>
+        <legend>{says.hours}</legend>
+        {TROUBLES.map((kind) => (
+          <NumberField
+            key={kind}
+            text={text}
+            label={text.troubles[kind]}
+            hint=""
+            value={file.hours[kind]}
+            range={[0, HOURS_A_YEAR]}
+            onChange={(value) => draft.edit({ hours: { ...file.hours, [kind]: value } })}
+          />
+        ))}
+      </fieldset>
+    </details>
+  );
+}

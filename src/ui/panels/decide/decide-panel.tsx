@@ -1,0 +1,322 @@
+/** The decision view: five answers on the left; the recommendation and the grid that it rests on, on the right. */
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { DECISION_RUNS, DEFAULT_DECISION, DEFAULT_PRICES } from '../../../engine/internal.ts';
+import { planGrid, recommend } from '../../../engine/internal.ts';
+import type { DecisionFile, GridCells, Prices } from '../../../engine/internal.ts';
+import { LIMITS } from '../../../engine/index.ts';
+import { loadDecide, loadGrid, loadProblems } from '../../../i18n/catalogues.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import type { GridMessages } from '../../../i18n/grid/en.ts';
+import type { ProblemMessages } from '../../../i18n/problems/en.ts';
+import { decisionCsv, decisionData } from '../../../report/decision/data.ts';
+import { priceSource, rupeeLines, stepsTable } from '../../../report/decision/parts.ts';
+import { decisionReport } from '../../../report/decision/report.ts';
+import { decisionProblemText, noteText, stepNotes } from '../../../report/decision/text.ts';
+import { basisOf, subtitleOf, verdictOf } from '../../../report/decision/text.ts';
+import type { Note, Outcome } from '../../../report/decision/text.ts';
+import { bullets, table } from '../../../report/report.ts';
+import {
+  decisionText,
+  encodeDecision,
+  resolveDecision,
+} from '../../../store/jobs/decision-draft.ts';
+import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
+import { PAGES } from '../../../store/state/destinations.ts';
+import { BREAKPOINTS } from '../../base/breakpoints.ts';
+import { useShell } from '../../base/context.ts';
+import { CopyField } from '../../base/copy-field.tsx';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { PrintedReport, rendered } from '../../base/report.tsx';
+import { saveFile } from '../../base/save-file.ts';
+import { linkTerms } from '../../base/terms.tsx';
+import { GridProgress } from '../grid/grid.tsx';
+import { usePageAddress } from '../share/page-address.ts';
+import { Answers } from './answers.tsx';
+import { draft, gridRuns, loadRuns } from './jobs.ts';
+import { Load } from './load.tsx';
+import { NumberField } from './number-field.tsx';
+import { Results, Scrolling } from './results.tsx';
+import './decide.css';
+
+/** How long typing must pause before the runs start again, in ms. */
+const TYPING_PAUSE = 400;
+
+export function DecidePanel() {
+  const text = usePanelChunk(loadDecide);
+  const says = usePanelChunk(loadGrid);
+  const problems = usePanelChunk(loadProblems);
+  return (
+    text &&
+    says &&
+    problems && (
+      <Panel title={text.title}>
+        <Decide text={text} says={says} problems={problems} />
+      </Panel>
+    )
+  );
+}
+
+function onResize(changed: () => void): () => void {
+  const query = matchMedia(BREAKPOINTS.narrow);
+  query.addEventListener('change', changed);
+  return () => query.removeEventListener('change', changed);
+}
+
+/** Reads the decision that the address names, once. */
+function openAddressed(): void {
+  const value = new URLSearchParams(location.search).get(PAGES.decide);
+  if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
+}
+
+/** The file once typing has paused. It is kept in the address, so that a reload returns to it. */
+function useSettledFile(file: DecisionFile): DecisionFile {
+  const [settled, setSettled] = useState(file);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      setSettled(file);
+      const address = new URL(location.href);
+      if (file === DEFAULT_DECISION || !address.searchParams.has(PAGES.decide)) return;
+      address.searchParams.set(PAGES.decide, encodeDecision(file));
+      history.replaceState(history.state, '', address);
+    }, TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, [file]);
+  return settled;
+}
+
+/** The run behind this page cannot be seen, and would take a core. */
+function usePausedRun(): void {
+  const { app } = useShell();
+  useEffect(() => {
+    const { playing } = app.store.getState();
+    app.actions.play(false);
+    return () => void (playing && app.actions.play(true));
+  }, [app]);
+}
+
+function Decide(props: {
+  readonly text: DecideMessages;
+  readonly says: GridMessages;
+  readonly problems: ProblemMessages;
+}) {
+  const { text, says, problems } = props;
+  useMemo(openAddressed, []);
+  usePausedRun();
+  const isWide = !useSyncExternalStore(onResize, () => matchMedia(BREAKPOINTS.narrow).matches);
+  const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
+  const file = useSettledFile(typed);
+  const resolved = useMemo(() => resolveDecision(file), [file]);
+  const problem = unread ?? (resolved.ok ? null : resolved.problem);
+  const wanted = useMemo(
+    () => (resolved.ok && !unread ? planGrid(resolved.value.decision) : null),
+    [resolved, unread],
+  );
+  useEffect(() => {
+    if (wanted) gridRuns.measure(wanted);
+    return gridRuns.stop;
+  }, [wanted]);
+  const { plan: measured, cells, runs, done, status } = useStore(gridRuns.store);
+  const plan = problem ? null : measured;
+  const outcome = useMemo((): Outcome | null => {
+    const all = cells as GridCells;
+    return plan && runs > 0
+      ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
+      : null;
+  }, [plan, cells, runs]);
+  const warnings: Note[] = [
+    ...(pasted?.skipped ?? []).map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
+    ...(resolved.ok ? resolved.value.warnings : []),
+  ];
+  const notices = (
+    <>
+      {problem && (
+        <p role="alert" className="decide-problem">
+          {decisionProblemText(text, problems, problem)}
+        </p>
+      )}
+      {!problem && warnings.length > 0 && (
+        <div className="decide-warnings">
+          {rendered(bullets(warnings.map((one) => noteText(text, one))))}
+        </div>
+      )}
+    </>
+  );
+  const answers = (
+    <Answers text={text} file={typed} table={pasted} ticked={ticked} keys={plan?.keys} />
+  );
+  return (
+    <div className="decide">
+      {isWide ? (
+        <section className="decide-answers" aria-label={text.answers.title}>
+          {answers}
+        </section>
+      ) : (
+        <details className="decide-answers">
+          <summary>
+            {text.answers.change} <small>{subtitleOf(text, typed)}</small>
+          </summary>
+          {answers}
+        </details>
+      )}
+      <div className="decide-results">
+        {notices}
+        {plan && (
+          <>
+            <VerdictCard text={text} outcome={outcome} never={text.never[plan.decision.data]} />
+            <GridProgress
+              says={says}
+              done={done}
+              of={DECISION_RUNS * plan.rows.length * plan.columns.length}
+              running={status === 'running'}
+              onStop={gridRuns.stop}
+              onStart={() => gridRuns.measure(plan)}
+            />
+            {status === 'failed' && <p role="alert">{says.broke}</p>}
+            <Results {...{ text, says, plan, cells, isWide }} />
+            {outcome && (
+              <>
+                <h3>{text.steps.title}</h3>
+                <Scrolling label={text.steps.title}>
+                  {rendered(stepsTable(text, outcome))}
+                </Scrolling>
+                <p className="second">{stepNotes(text, outcome)}</p>
+              </>
+            )}
+            <Fold title={text.load.title}>
+              <Load text={text} says={says} decision={plan.decision} />
+            </Fold>
+            <Fold title={text.rupees.title}>
+              <Rupees text={text} outcome={outcome} prices={typed.prices} />
+            </Fold>
+            <Fold title={text.take.title}>
+              <TakeAlong text={text} outcome={outcome} file={file} />
+            </Fold>
+            {outcome && <Paper {...{ text, outcome, file, warnings }} />}
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+interface Part {
+  readonly text: DecideMessages;
+  readonly outcome: Outcome | null;
+}
+
+function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
+  const verdict = outcome && verdictOf(text, outcome);
+  return (
+    <section
+      className="decide-verdict"
+      aria-label={text.verdict.label}
+      data-none={outcome?.recommendation.chosen === null ? '' : undefined}
+    >
+      <div className="decide-heading">
+        <div aria-live="polite">
+          <h3>{verdict?.headline ?? text.verdict.measuring}</h3>
+          {outcome && <small>{basisOf(text, outcome.runs)}</small>}
+        </div>
+        <button type="button" className="button" disabled={!outcome} onClick={() => print()}>
+          {text.take.print}
+        </button>
+      </div>
+      {linkTerms(<p>{[never, verdict?.why].filter(Boolean).join(' ')}</p>)}
+      {verdict?.details.map(([label, detail]) => (
+        <p key={label}>
+          <b>{label}:</b> {detail}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+/** Its content exists only while it is open. */
+function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="decide-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
+  const year = outcome && rupeeLines(text, outcome);
+  return (
+    <>
+      {year && (
+        <Scrolling label={text.rupees.title}>{rendered(table(year.head, year.rows))}</Scrolling>
+      )}
+      {year && rendered(bullets(year.breakEvens))}
+      <div className="decide-columns">
+        {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
+          <NumberField
+            key={name}
+            text={text}
+            label={text.rupees.prices[name]}
+            hint={priceSource(text, name, prices[name] === DEFAULT_PRICES[name])}
+            value={prices[name]}
+            range={[0, name.endsWith('Percent') ? 100 : LIMITS.money]}
+            onChange={(value) => draft.edit({ prices: { ...prices, [name]: value } })}
+          />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function TakeAlong({ text, outcome, file }: Part & { readonly file: DecisionFile }) {
+  const { take: says } = text;
+  const { url } = usePageAddress();
+  const save = (label: string, name: string, content: (() => string) | null) => (
+    <button
+      type="button"
+      className="button quiet"
+      disabled={!content}
+      onClick={() => saveFile(name, new Blob([content!()]))}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <CopyField
+      label={says.link}
+      text={`${url}?${PAGES.decide}=${encodeDecision(file)}`}
+      copy={says.copy}
+      says={says}
+      more={
+        <>
+          {save(says.file, 'decision.json', () => decisionText(file))}
+          {save(says.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
+          {save(
+            says.json,
+            'decision-results.json',
+            outcome && (() => `${JSON.stringify(decisionData(outcome))}\n`),
+          )}
+        </>
+      }
+    />
+  );
+}
+
+function Paper(props: {
+  readonly text: DecideMessages;
+  readonly outcome: Outcome;
+  readonly file: DecisionFile;
+  readonly warnings: readonly Note[];
+}) {
+  const { text, outcome, file, warnings } = props;
+  const { language } = useShell();
+  const load = useStore(loadRuns.store, ({ key, points, status }) =>
+    status === 'done' && key === loadKeyOf(outcome.plan.decision) ? points : null,
+  );
+  const encoded = useMemo(() => encodeDecision(file), [file]);
+  return (
+    <PrintedReport report={decisionReport(text, outcome, { language, warnings, load, encoded })} />
+  );
+}

@@ -1,0 +1,151 @@
+/** The load of each level, measured while this is shown. */
+import { useEffect, useEffectEvent } from 'react';
+import { line, scaleLog } from 'd3';
+import { useStore } from 'zustand';
+import { DECISION_LIMITS, ceilingOf, serviceMicrosOf } from '../../../engine/internal.ts';
+import type { Decision, LoadPoint } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { count } from '../../../i18n/format.ts';
+import type { GridMessages } from '../../../i18n/grid/en.ts';
+import { exactTime } from '../../../i18n/problems.ts';
+import { loadLines } from '../../../report/decision/parts.ts';
+import type { LoadPoints } from '../../../report/decision/parts.ts';
+import { levelName } from '../../../report/decision/text.ts';
+import { table } from '../../../report/report.ts';
+import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
+import { rendered } from '../../base/report.tsx';
+import { draft, loadRuns } from './jobs.ts';
+import { NumberField } from './number-field.tsx';
+import { Scrolling } from './results.tsx';
+
+const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 };
+/** With the colours, these tell eleven lines apart. */
+const DASHES = ['', '7 3', '2 3', '9 3 2 3', '13 4'];
+const styleOf = (i: number) => ({ 'data-line': i % 4, strokeDasharray: DASHES[i % DASHES.length] });
+
+export function Load(props: {
+  readonly text: DecideMessages;
+  readonly says: GridMessages;
+  readonly decision: Decision;
+}) {
+  const { text, says, decision } = props;
+  const { machine } = useStore(draft.store, ({ file }) => file);
+  const { key, points: measured, status } = useStore(loadRuns.store);
+  const wanted = loadKeyOf(decision);
+  const measure = useEffectEvent((_: string) => loadRuns.measure(decision));
+  useEffect(() => {
+    measure(wanted);
+    return loadRuns.stop;
+  }, [wanted]);
+  const points = key === wanted ? measured : [];
+  const { head, rows } = loadLines(text, decision, points, status === 'done');
+  return (
+    <>
+      <p>{text.load.lead({ time: exactTime(serviceMicrosOf(decision)) })}</p>
+      <div className="decide-columns">
+        {(['rate', 'busyPercent'] as const).map((name) => (
+          <NumberField
+            key={name}
+            text={text}
+            label={text.load[name]}
+            hint=""
+            value={machine[name]}
+            range={[1, name === 'rate' ? DECISION_LIMITS.rate : 100]}
+            onChange={(value) => draft.edit({ machine: { ...machine, [name]: value } })}
+          />
+        ))}
+      </div>
+      {status !== 'done' && (
+        <div className="grid-progress">
+          <button
+            type="button"
+            className="button quiet"
+            onClick={status === 'running' ? loadRuns.stop : () => loadRuns.measure(decision)}
+          >
+            {status === 'running' ? says.stop : says.resume}
+          </button>
+          {status === 'running' && <progress aria-label={text.load.title} />}
+          {status === 'failed' && <p role="alert">{says.broke}</p>}
+        </div>
+      )}
+      <ul className="decide-key plain-list">
+        {decision.levels.map((level, i) => (
+          <li key={level}>
+            <svg viewBox="0 0 28 6" aria-hidden="true">
+              <path d="M0 3H28" {...styleOf(i)} />
+            </svg>
+            {levelName(text, level)}
+          </li>
+        ))}
+      </ul>
+      <div className="decide-columns">
+        <Chart
+          text={text}
+          title={text.load.answered}
+          points={points}
+          value={({ answered }) => answered}
+        />
+        <Chart
+          text={text}
+          title={text.load.p99Answered}
+          points={points}
+          value={({ p99 }) => p99 ?? 0}
+        />
+      </div>
+      <Scrolling label={text.load.ceiling}>{rendered(table(head, rows))}</Scrolling>
+    </>
+  );
+}
+
+/** Both axes are logarithmic. A dot marks the highest rate that held. */
+function Chart(props: {
+  readonly text: DecideMessages;
+  readonly title: string;
+  readonly points: LoadPoints;
+  readonly value: (point: LoadPoint) => number;
+}) {
+  const { text, title, value } = props;
+  const ceilings = props.points.map((all) => ceilingOf(all.filter((point) => value(point) > 0)));
+  const all = ceilings.flatMap(({ points }) => points);
+  const scale = (values: number[], range: [number, number]) =>
+    scaleLog([Math.min(30, ...values) / 1.2, Math.max(100, ...values) * 1.2], range);
+  const x = scale(
+    all.map(({ offered }) => offered),
+    [BOX.left, BOX.width - BOX.right],
+  );
+  const y = scale(all.map(value), [BOX.height - BOX.bottom, BOX.top]);
+  const ticks = (axis: typeof x) => axis.ticks(20).filter((tick) => /^[13]0*$/.test(String(tick)));
+  const path = line<LoadPoint>(
+    ({ offered }) => x(offered),
+    (point) => y(value(point)),
+  );
+  return (
+    <figure className="decide-chart">
+      <figcaption>{title}</figcaption>
+      <svg viewBox={`0 0 ${BOX.width} ${BOX.height}`} aria-hidden="true">
+        {ticks(y).map((tick) => (
+          <g key={tick} transform={`translate(0 ${y(tick)})`}>
+            <line x1={BOX.left} x2={BOX.width - BOX.right} />
+            <text x={BOX.left - 5} dy={4} textAnchor="end">
+              {count(tick)}
+            </text>
+          </g>
+        ))}
+        {ticks(x).map((tick) => (
+          <text key={tick} x={x(tick)} y={BOX.height - BOX.bottom + 15} textAnchor="middle">
+            {count(tick)}
+          </text>
+        ))}
+        <text x={BOX.width - BOX.right} y={BOX.height - 4} textAnchor="end">
+          {text.load.offered}
+        </text>
+        {ceilings.map(({ points, top }, i) => (
+          <g key={i} {...styleOf(i)}>
+            <path d={path(points) ?? ''} />
+            {top && <circle cx={x(top.offered)} cy={y(value(top))} r={4} />}
+          </g>
+        ))}
+      </svg>
+    </figure>
+  );
+}

@@ -1,0 +1,64 @@
+import { useId, useState } from 'react';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { count } from '../../../i18n/format.ts';
+
+/** Accepts grouping commas, as in 25,000 and 1,00,000, and a decimal comma otherwise. */
+function numberIn(typed: string): number {
+  const text = typed.normalize('NFKC').replace(/[\s₹%]/g, '');
+  const plain = /^[1-9]\d{0,2}(,\d\d\d?)*,\d{3}(\.\d+)?$/.test(text)
+    ? text.replaceAll(',', '')
+    : text.replace(',', '.');
+  return /^\d*\.?\d+\.?$/.test(plain) ? Number(plain) : NaN;
+}
+
+/** Reports each valid value as it is typed. Anything else is marked, and goes when the field is left. */
+export function NumberField(props: {
+  readonly text: DecideMessages;
+  readonly label: string;
+  /** Shown beside the label. Without it the label is only read out. */
+  readonly hint?: string;
+  readonly value: number | null;
+  readonly range: readonly [least: number, most: number];
+  readonly isWhole?: boolean;
+  /** What an empty field stands for. Without it the field must not be empty. */
+  readonly placeholder?: string;
+  readonly parse?: (typed: string) => unknown;
+  readonly onChange: (value: number) => void;
+  readonly onEmpty?: () => void;
+}) {
+  const { text, label, hint, value, range, parse = numberIn, onEmpty } = props;
+  const [typed, setTyped] = useState<{ text: string; isValid: boolean } | null>(null);
+  const id = useId();
+  const change = (written: string): void => {
+    const number = parse(written);
+    const fits = typeof number === 'number' && number >= range[0] && number <= range[1];
+    const isValid = fits && (!props.isWhole || Number.isInteger(number));
+    const isEmpty = onEmpty !== undefined && written.trim() === '';
+    setTyped({ text: written, isValid: isValid || isEmpty });
+    if (isEmpty) onEmpty();
+    else if (isValid) props.onChange(number);
+  };
+  const isInvalid = typed?.isValid === false;
+  return (
+    <div className="decide-field">
+      <label htmlFor={id} className={hint === undefined ? 'sr-only' : undefined}>
+        {label} {hint && <small>{hint}</small>}
+      </label>
+      <input
+        id={id}
+        inputMode="decimal"
+        autoComplete="off"
+        value={typed?.text ?? value ?? ''}
+        placeholder={props.placeholder}
+        aria-invalid={isInvalid}
+        onChange={(event) => change(event.target.value)}
+        onBlur={() => setTyped(null)}
+      />
+      {isInvalid && (
+        <span role="alert">
+          {text.answers.range({ least: String(range[0]), most: count(range[1]) })}
+        </span>
+      )}
+    </div>
+  );
+}

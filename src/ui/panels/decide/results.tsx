@@ -1,0 +1,156 @@
+/** The grid of level x failure, and the cell that is opened below it. */
+import { useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../../engine/internal.ts';
+import type { CellSummary, GridPlan, Percentiles } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { count, duration, rupees } from '../../../i18n/format.ts';
+import type { GridMessages } from '../../../i18n/grid/en.ts';
+import { cellFigures, columnName, gridNotes, latency } from '../../../report/decision/text.ts';
+import { levelName, percent, siteName, toneOf } from '../../../report/decision/text.ts';
+import { table } from '../../../report/report.ts';
+import type { GridState } from '../../../store/jobs/decision-runs.ts';
+import { useActions } from '../../base/context.ts';
+import { rendered } from '../../base/report.tsx';
+import { Grid } from '../grid/grid.tsx';
+
+export function Results(props: {
+  readonly text: DecideMessages;
+  readonly says: GridMessages;
+  readonly plan: GridPlan;
+  readonly cells: GridState['cells'];
+  /** If not, the levels are the columns, so that four fit a phone. */
+  readonly isWide: boolean;
+}) {
+  const { text, says, plan, cells, isWide } = props;
+  const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
+  const levels = plan.rows.map(({ level }) => levelName(text, level));
+  const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
+  const turned = <T,>(a: T, b: T): [T, T] => (isWide ? [a, b] : [b, a]);
+  const cellAt = (a: number, b: number) => {
+    const [row, column] = turned(a, b);
+    return cells[row]?.[column];
+  };
+  const row = plan.rows.findIndex(({ level }) => level === opened?.level);
+  const column = plan.columns.findIndex(({ id }) => id === opened?.failure);
+  const cell = cells[row]?.[column];
+  const [rows, columns] = turned(levels, failures);
+  return (
+    <>
+      <Grid
+        says={says}
+        caption={text.grid.lead}
+        rows={rows}
+        columns={columns}
+        labels={[text.grid.availability, text.grid.p99, text.grid.lostMark]}
+        cell={(a, b) => {
+          const one = cellAt(a, b) ?? undefined;
+          return (
+            one &&
+            cellFigures(text, plan, one).map((figure, i) => ({
+              text: figure,
+              failed: i === 2 && figure !== '',
+            }))
+          );
+        }}
+        tone={(a, b) => {
+          const one = cellAt(a, b);
+          return one ? toneOf(one) : undefined;
+        }}
+        opened={turned(row, column)}
+        onOpen={(a, b) => {
+          const [i, j] = turned(a, b);
+          setOpened(
+            i === row && j === column
+              ? null
+              : { level: plan.rows[i]!.level, failure: plan.columns[j]!.id },
+          );
+        }}
+      />
+      {cell && (
+        <OpenedCell
+          key={`${row} ${column}`}
+          {...{ text, plan, cell, row, column }}
+          title={`${levels[row]} · ${failures[column]}`}
+        />
+      )}
+      <p className="second">{gridNotes(text, plan)}</p>
+    </>
+  );
+}
+
+function OpenedCell(props: {
+  readonly text: DecideMessages;
+  readonly title: string;
+  readonly plan: GridPlan;
+  readonly cell: CellSummary;
+  readonly row: number;
+  readonly column: number;
+}) {
+  const { text, plan, cell } = props;
+  const { cell: says } = text;
+  const actions = useActions();
+  const place = useRef<HTMLElement>(null);
+  useEffect(() => {
+    place.current?.focus({ preventScroll: true });
+    place.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const see = (): void => {
+    const { run, failures } = plan.rows[props.row]!;
+    const interventions = [...failures[props.column]!];
+    actions.openRun({ ...run, seed: cell.worstRun + 1, interventions }, FAILURE_SPAN.from - SECOND);
+    actions.openPanel(null);
+    actions.play(true);
+  };
+  const both = ({ p50, p99 }: Percentiles): string =>
+    p50 === p99 ? latency(text, p50) : `${latency(text, p50)} / ${latency(text, p99)}`;
+  const rows = cell.sites.map((site, i) => [
+    siteName(text, plan.decision.sites[i]!.id),
+    percent(site.availability),
+    both(site.readMs),
+    both(site.writeMs),
+    site.outageMs > 0 ? duration(site.outageMs * 1000) : '–',
+    ...[site.staleReads, site.lostWrites, site.doubledWrites].map(count),
+  ]);
+  const head = [
+    says.city,
+    says.availability,
+    says.read,
+    says.write,
+    says.outage,
+    says.stale,
+    says.lost,
+    says.doubled,
+  ];
+  const summary = says.summary({
+    n: cell.runs,
+    least: percent(cell.range[0]),
+    most: percent(cell.range[1]),
+    messages: count(cell.messagesPerRequest),
+    rupees: rupees(totalOf(hourCostOf(plan.decision, cell))),
+  });
+  return (
+    <section ref={place} className="decide-cell" tabIndex={-1} aria-label={props.title}>
+      <div className="decide-heading">
+        <h3>{props.title}</h3>
+        <button type="button" className="button" onClick={see}>
+          {says.see}
+        </button>
+      </div>
+      <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
+      <p className="second">
+        {summary} {cell.lostWrites === 0 && says.noneLost({ n: cell.runs })}
+      </p>
+    </section>
+  );
+}
+
+/** A table that may be wider than a phone, and can then be scrolled by keyboard too. */
+export function Scrolling(props: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role
+    <div className="table-place" role="group" aria-label={props.label} tabIndex={0}>
+      {props.children}
+    </div>
+  );
+}
