@@ -52,7 +52,8 @@ const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(ce
 /** Drops Markdown's emphasis, and a unit after a name. */
 const tidied = (cell: string): string =>
   cell
-    .replace(/[\s\u200b]+/g, ' ')
+    .normalize('NFC')
+    .replace(/[\s\p{Cc}\u200b]+/gu, ' ')
     .trim()
     .replace(/^(\*\*|__|`)(.+)\1$/, '$2')
     .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
@@ -93,52 +94,61 @@ function rowsOf(text: string): Row[] {
 
 const keyOf = (from: string, to: string): string => `${foldedName(from)}\n${foldedName(to)}`;
 
+/** The rows of round trips, each with the header above it: a page may have several tables. */
+function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
+  let head: readonly string[] = [];
+  let columns = new Set<string>();
+  for (const [i, row] of rows.entries()) {
+    const { cells } = row;
+    const [first, ...others] = cells.filter(isName).map(foldedName);
+    if (first === undefined) continue;
+    const namesRows = others.some((name) => labels.has(name));
+    if (cells.some(isTime) || (columns.has(first) && !namesRows)) {
+      if (head.length > 0) yield { ...row, head };
+    } else if (namesRows || (labels.size === 1 && (others.length > 0 || cells[0] === ''))) {
+      // A header that was copied without its empty corner is shorter than the rows below it.
+      const isShort = rows.slice(i, i + 50).some((below) => below.cells.length > cells.length);
+      head = isShort && labels.has(foldedName(cells[0]!)) ? ['', ...cells] : cells;
+      columns = new Set(head.slice(1).map(foldedName));
+    }
+  }
+}
+
 export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   const rows = rowsOf(written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n'));
-  const dataRows = rows.filter(({ cells }) => cells.some(isTime));
-  const labels = new Set(dataRows.map(({ cells }) => foldedName(cells.find(isName) ?? '')));
+  const labels = new Set(
+    rows.flatMap(({ cells }) => (cells.some(isTime) ? foldedName(cells.find(isName) ?? '') : [])),
+  );
   const entries = new Map<string, Entry[]>();
-  const [ofColumns, ofRows] = [new Map<string, string>(), new Map<string, string>()];
+  const [ofColumns, ofRows] = [new Set<string>(), new Set<string>()];
   const skipped = new Set<string>();
-  const isSite = (name: string): boolean => !SUMMARY.test(foldedName(name)) || !skipped.add(name);
-  let head: readonly string[] = [];
-  let headNames = new Set<string>();
-  for (const { cells, line } of rows) {
+  const isSite = (name: string): boolean => {
+    if (!SUMMARY.test(foldedName(name))) return true;
+    skipped.add(name);
+    return false;
+  };
+  for (const { cells, line, head } of headed(rows, labels)) {
     const at = cells.findIndex(isName);
-    const [from, names] = [cells[at], cells.filter(isName).map(foldedName)];
-    if (from === undefined) continue;
-    if (
-      !cells.some(isTime) &&
-      !(headNames.has(names[0]!) && !names.slice(1).some((one) => labels.has(one)))
-    ) {
-      // A page may have several tables, each with its own header. Any other line without times is a title.
-      const isHead =
-        names.slice(1).some((one) => labels.has(one)) || (cells[0] === '' && labels.has(names[0]!));
-      if (isHead || (entries.size === 0 && names.length > 1 && labels.size === 1)) {
-        // A header that was copied without its empty corner begins with the first column's name.
-        const widest = Math.max(0, ...dataRows.slice(0, 100).map((row) => row.cells.length));
-        const hasNoCorner = at === 0 && cells.length < widest && labels.has(names[0]!);
-        head = hasNoCorner ? ['', ...cells] : cells;
-        headNames = new Set(head.slice(1).map(foldedName));
-      }
-      continue;
-    }
-    if (head.length === 0 || !isSite(from)) continue;
-    if (!ofRows.has(foldedName(from))) ofRows.set(foldedName(from), from);
+    const from = cells[at]!;
+    if (!isSite(from)) continue;
+    ofRows.add(from);
     for (const [column, text] of cells.entries()) {
       const to = head[column] ?? '';
-      if (column <= at) continue;
+      // Before the name there may be a row number.
+      if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
-      if (to === '' || !isSite(to) || !(isTime(text) || labels.has(foldedName(to)))) continue;
-      if (!ofColumns.has(foldedName(to))) ofColumns.set(foldedName(to), to);
+      if (to === '' || !isSite(to)) continue;
+      // A column of remarks is no site.
+      if (isTime(text)) ofColumns.add(to);
       const known = entries.get(keyOf(from, to));
       if (known) known.push({ text, line });
       else entries.set(keyOf(from, to), [{ text, line }]);
     }
   }
-  const names = new Map(ofRows);
-  for (const [folded, name] of ofColumns) if (!names.has(folded)) names.set(folded, name);
-  if (entries.size === 0 || names.size < 2) return failed('no-table');
+  const names = new Map<string, string>();
+  for (const name of [...ofRows, ...ofColumns])
+    if (!names.has(foldedName(name))) names.set(foldedName(name), name);
+  if (ofColumns.size === 0 || names.size < 2) return failed('no-table');
   return { ok: true, value: { names: [...names.values()], entries, skipped: [...skipped] } };
 }
 

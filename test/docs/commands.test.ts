@@ -19,7 +19,7 @@ const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 
 /** Patterns that classify a documented command. The first match wins. */
 const KINDS = {
-  quick: /^npm run (?:--silent )?(simulate|check|swarm|systems|schema)\b(?: --(?= ))?/,
+  quick: /^npm run (?:--silent )?(simulate|check|swarm|systems|decide|schema)\b(?: --(?= ))?/,
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
   suite: /^npm (test|run prove( -- --part \S+)?)$/,
@@ -47,11 +47,11 @@ function shortened(command: string): string {
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-manual-'));
 
-const NEEDS_WORKERS = / (swarm|systems)\b/;
+const NEEDS_WORKERS = / (swarm|systems|decide)\b/;
 
 /**
  * Runs a CLI command in this process and returns its exit code. Worker threads need the bundle, so `simulate` does
- * a single run, and `swarm` and `systems` only parse their options.
+ * a single run, and `swarm`, `systems` and `decide` only parse their options.
  */
 async function inProcess(command: string): Promise<number> {
   const name = KINDS.quick.exec(command)![1] as keyof typeof CLI_COMMANDS;

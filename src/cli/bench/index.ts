@@ -14,6 +14,7 @@ import {
   simulatedRate,
   swarmRate,
 } from './engine.ts';
+import { decisionSpeed } from './decide.ts';
 import { frameTimes } from './frames.ts';
 import { checkGrowth } from './growth.ts';
 import { frameTransferCost } from './frame-transfer.ts';
@@ -45,6 +46,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P16: pageMemory,
   P18: checkGrowth,
   P19: batchSpeed,
+  P20: decisionSpeed,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

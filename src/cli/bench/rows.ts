@@ -58,6 +58,7 @@ export const BENCH_GOALS = {
     3,
     'more',
   ),
+  P20: goal('the grid of a decision', 'times as fast as the baseline', 1.3, 3, 'more'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -1,12 +1,18 @@
 /** Chooses a level in three steps: strike out the unsafe, take the most available, and on a tie the quicker. */
-import { sumOf } from './decision.ts';
+import { HOURS_A_YEAR, sumOf } from './decision.ts';
 import type { Decision, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
 import { TROUBLES, crossingOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
-/** Levels whose unanswered hours a year differ by less than five minutes are equally available. */
-export const TIE_HOURS = 5 / 60;
+/**
+ * The hours of failure are only assumed, so a level ties with one that is unanswered for less time, unless that is
+ * less by more than a fifth and a minute a year. Returns the figure that the other has to beat.
+ */
+const toBeat = (hourly: Hourly): Hourly =>
+  Object.fromEntries(
+    Object.entries(hourly).map(([kind, share]) => [kind, 0.8 * share - 1 / 60 / HOURS_A_YEAR]),
+  ) as Hourly;
 
 export interface Standing {
   readonly level: DecisionLevel;
@@ -66,7 +72,9 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
     };
   });
   const left = standings.filter(({ struck }) => !struck).toSorted(byHours);
-  const tied = left.filter(({ downHours }) => downHours - left[0]!.downHours < TIE_HOURS);
+  const beats = (one: Standing, other: Standing): boolean =>
+    one.downHours < yearOf(toBeat(other.unanswered), decision.hours);
+  const tied = left.filter((one) => !beats(left[0]!, one));
   const [chosen] = tied.toSorted((a, b) => a.writeP99 - b.writeP99 || 0);
   if (!chosen) {
     const harm = (one: Standing): number => one.lostWrites + one.doubledWrites;
@@ -75,16 +83,20 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   }
   const distance = ({ kind, hours }: Crossing): number => Math.abs(hours - decision.hours[kind]);
   const [rival = null] = left
-    .filter((one) => !tied.includes(one))
-    .flatMap(({ level, unanswered }) =>
-      TROUBLES.flatMap((kind) => {
-        const crossing = crossingOf(chosen.unanswered, unanswered, decision.hours, kind);
+    .filter((one) => one !== chosen)
+    .flatMap(({ level, unanswered, writeP99 }) => {
+      // A quicker level needs only to tie.
+      const isQuicker = writeP99 < chosen.writeP99;
+      const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
+      const theirs = isQuicker ? toBeat(unanswered) : unanswered;
+      return TROUBLES.flatMap((kind) => {
+        const crossing = crossingOf(own, theirs, decision.hours, kind);
         return crossing ? [{ ...crossing, level }] : [];
-      }),
-    )
+      });
+    })
     .toSorted((a, b) => distance(a) - distance(b));
   const [forgone = null] = standings
-    .filter(({ struck, downHours }) => struck && downHours < chosen.downHours - TIE_HOURS)
+    .filter((one) => one.struck && beats(one, chosen))
     .toSorted(byHours);
   return { standings, chosen, byLatency: tied.length > 1, rival, forgone, nearest: [] };
 }

@@ -18,10 +18,7 @@ const MEAN_RATE_MAX = 10;
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
 /** A place that is not on the map stands at its edge, in the sea. */
-const edge = (nth: number) =>
-  nth % 2 === 0
-    ? { lon: 91 - (nth % 4), lat: 7 + nth * 0.8 }
-    : { lon: 66 + (nth % 4), lat: 7 + nth * 0.8 };
+const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
   'request copy vote answer beat repair vote-reply beat-reply repair-reply copy-reply';
@@ -207,6 +204,7 @@ export function levelRun(decision: Decision, level: DecisionLevel, shape: RunSha
   const merges = data === 'merges' && !(level !== 'RAFT' && isSerial(level));
   const service: ServiceSettings = {
     ...levelSettings(decision, level, hostsAt[leaderSiteOf(decision)]![0]!),
+    switchable: true,
     hosts,
     initial: Object.fromEntries(keys.map((key) => [key, data === 'merges' ? 0 : 5000])),
     ...(data !== 'money' && {

@@ -27,11 +27,13 @@ export interface GeneratedFailure {
 /** What a slow replica adds to each message, or twice over to each disk sync. */
 export const SLOW_BY: Micros = 50_000;
 
+/** In the order of their first sites. */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
   const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
-  return [...new Set(used.map(placeOf))].map((id) => {
+  const ids = [...new Set(sites.map(placeOf))].filter((id) => used.some((site) => placeOf(site) === id));
+  return ids.map((id) => {
     const own = sites.filter((site) => placeOf(site) === id).map((site) => site.id);
     const here = hosts.filter(({ site }) => own.includes(site));
     return { id, sites: own, hosts: here.map((host) => host.id) };

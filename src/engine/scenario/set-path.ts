@@ -18,7 +18,7 @@ const RATE = 'waitingRoom.rate';
 export function parseSetPath(path: string): SetTarget | null {
   if (path === RATE) return { what: 'rate', id: '' };
   const [, fibre, what, host] =
-    /^(?:fibres\.([\w-]+)\.(loss|extra)|hosts\.([\w-]+)\.disk)$/.exec(path) ?? [];
+    /^(?:fibres\.([^.]+)\.(loss|extra)|hosts\.([^.]+)\.disk)$/.exec(path) ?? [];
   if (fibre !== undefined) return { what: what === 'loss' ? 'loss' : 'extra', id: fibre };
   return host === undefined ? null : { what: 'disk', id: host };
 }

@@ -65,9 +65,10 @@ export const en = {
     nearest: (p: P<'levels'>) => `Nearest: ${p.levels}.`,
     tryOthers:
       'Raft and SERIAL give the guarantee, if the deadline leaves time for their round trips.',
-    only: 'It is the only level here that gives the guarantee within the deadline.',
-    mostAvailable: 'Of the levels that give the guarantee, it is the most available.',
-    quickest: 'Of the most available levels that give the guarantee, it is the quickest.',
+    only: 'It is the only level here that guarantees this within the deadline.',
+    mostAvailable: 'Of the levels that guarantee this, it is the most available.',
+    quickest:
+      'Of the levels that guarantee this, the best are about equally available, and it is the quickest.',
     costsLabel: 'What it costs',
     costs: (p: P<'hours' | 'p99'>) =>
       `The worst city goes unanswered for ${p.hours} a year, and a write’s p99 is ${p.p99}.`,
@@ -85,7 +86,7 @@ export const en = {
     level: 'Level',
     safe: '1. Strike out the unsafe',
     available: '2. Fewest hours a year unanswered, in the worst city',
-    quick: '3. On a tie, the lower write p99',
+    quick: '3. If within 20%, the lower write p99',
     calm: (p: P<'level' | 'missed' | 'of' | 'hours'>) =>
       `${p.level} missed ${p.missed} of ${p.of} requests with no failure, which counts as ${p.hours} a year; more runs or more keys may change that.`,
     guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,
@@ -114,8 +115,8 @@ export const en = {
     stale: 'Stale reads',
     lost: 'Lost writes',
     doubled: 'Doubled writes',
-    summary: (p: P<'least' | 'most' | 'messages' | 'rupees'> & { n: number }) =>
-      `Counts are totals of ${plural(p.n, 'run')}, in which the worst city got ${p.least} to ${p.most}. A request takes ${p.messages} messages. An hour of this costs ${p.rupees}.`,
+    summary: (p: P<'range' | 'messages' | 'rupees'> & { n: number }) =>
+      `Counts are totals of ${plural(p.n, 'run')}, in which the worst city got ${p.range}. A request takes ${p.messages} messages. An hour of this costs ${p.rupees}.`,
     noneLost: (p: { n: number }) => `None lost in ${plural(p.n, 'run')} is no guarantee by itself.`,
     see: 'See it happen',
   },
@@ -143,7 +144,7 @@ export const en = {
     machines: 'Machines',
     total: 'A year',
     breakEven: (p: P<'level' | 'than' | 'hours'> & { more: boolean }) =>
-      `${p.level} is cheaper than ${p.than} once cities are cut off ${p.more ? 'more' : 'less'} than ${p.hours} a year.`,
+      `${p.level} is cheaper than ${p.than} ${p.more ? 'once cities are cut off more' : 'while cities are cut off less'} than ${p.hours} a year.`,
     always: (p: P<'level' | 'than'> & { cheaper: boolean }) =>
       `${p.level} ${p.cheaper ? 'is cheaper than' : 'costs at least as much as'} ${p.than}, however long cities are cut off.`,
     struck: 'It was struck out in step 1.',
@@ -155,7 +156,7 @@ export const en = {
       writeAmount: 'Amount of a lost write, ₹',
       handlingMinutes: 'Minutes to handle a lost write',
       handlingHour: 'An hour of handling, ₹',
-      busyKeysPercent: 'Traffic on keys as busy as those of the runs, %',
+      busyKeysPercent: 'Traffic on keys as busy as in the runs, %',
       latePercent: 'Timed-out payments reversed a day late, %',
       latePenalty: 'A debit not reversed by T+1, ₹ a day',
       machineMonth: 'A machine, ₹ a month',
@@ -177,6 +178,7 @@ export const en = {
     subtitle: (p: P<'sites' | 'data' | 'deadline'>) =>
       `${p.sites} · ${p.data} · deadline ${p.deadline}`,
     prices: 'Prices',
+    roundTrips: 'The last columns are round trips.',
     assumptions: 'Assumptions',
     run: 'A run is 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s, and an unanswered request counts as infinitely late.',
     traffic: (p: P<'rate' | 'keys'>) =>
@@ -223,7 +225,7 @@ export const en = {
     'bad-link': () => 'This link to a decision is damaged or cut short.',
     'sites-of-file': () => '--sites chooses from a table. A decision lists its own sites.',
     uneven: (p: P<'a' | 'b' | 'there' | 'back' | 'ms'>) =>
-      `${p.a}–${p.b} is ${p.there} ms one way round and ${p.back} ms the other, over 10% apart. Their mean, ${p.ms} ms, is used.`,
+      `${p.a}–${p.b} is ${p.there} ms from one end and ${p.back} ms from the other, over 10% apart. Their mean, ${p.ms} ms, is used.`,
     'faster-than-light': (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} needs at least ${p.ms} ms at the speed of light in glass. One way, perhaps?`,
     estimated: (p: P<'a' | 'b' | 'ms'>) =>

@@ -63,7 +63,8 @@ export const hiLatn: DecideMessages = {
       'Raft aur SERIAL guarantee dete hain, agar deadline mein unke round trips ka time ho.',
     only: 'Yahan sirf yahi level deadline ke andar guarantee deta hai.',
     mostAvailable: 'Guarantee dene wale levels mein iski availability sabse zyada hai.',
-    quickest: 'Guarantee aur sabse zyada availability wale levels mein yeh sabse tez hai.',
+    quickest:
+      'Guarantee dene wale behtar levels ki availability lagbhag barabar hai, aur un mein yeh sabse tez hai.',
     costsLabel: 'Iski keemat',
     costs: (p) =>
       `Sabse bure haal wale shehar ko saal mein ${p.hours} jawab nahi milta, aur write ka p99 ${p.p99} hai.`,
@@ -80,7 +81,7 @@ export const hiLatn: DecideMessages = {
     level: 'Level',
     safe: '1. Jo safe nahi, woh bahar',
     available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
-    quick: '3. Barabari par, write ka kam p99',
+    quick: '3. Fark 20% tak ho toh write ka kam p99',
     calm: (p) =>
       `Bina failure ke bhi ${p.level} mein ${p.of} mein se ${p.missed} requests ko jawab nahi mila, jo saal ke ${p.hours} bante hain; zyada runs ya zyada keys se yeh badal sakta hai.`,
     guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,
@@ -111,7 +112,7 @@ export const hiLatn: DecideMessages = {
     lost: 'Khoye writes',
     doubled: 'Double writes',
     summary: (p) =>
-      `${p.n} baar chalaya, aur ginti sabka jod hai. Sabse bure shehar ki availability ${p.least} se ${p.most} rahi. Ek request mein ${p.messages} messages lagte hain. Aise ek ghante ka kharch ${p.rupees} hai.`,
+      `${p.n} baar chalaya, aur ginti sabka jod hai. Sabse bure shehar ki availability ${p.range} rahi. Ek request mein ${p.messages} messages lagte hain. Aise ek ghante ka kharch ${p.rupees} hai.`,
     noneLost: (p) => `${p.n} baar mein koi write nahi khoya, par sirf isse guarantee nahi banti.`,
     see: 'Hote hue dekhiye',
   },
@@ -172,6 +173,7 @@ export const hiLatn: DecideMessages = {
     title: 'Consistency level ka chunav',
     subtitle: (p) => `${p.sites} · ${p.data} · deadline ${p.deadline}`,
     prices: 'Keematein',
+    roundTrips: 'Aakhri columns mein round trips hain.',
     assumptions: 'Kya maana gaya hai',
     run: 'Ek run 25 s ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
     traffic: (p) =>

@@ -54,15 +54,15 @@ export const hi: DecideMessages = {
   verdict: {
     label: 'सलाह',
     measuring: 'हर level को हर ख़राबी में चलाया जा रहा है…',
-    firstLook: (p) => `पहली झलक: हर खाना ${p.n} बार चलाया`,
-    result: (p) => `सलाह: हर खाना ${p.n} बार चलाया`,
+    firstLook: (p) => `पहली झलक: हर सेल को ${p.n} बार चलाया`,
+    result: (p) => `सलाह: हर सेल को ${p.n} बार चलाया`,
     choose: (p) => `${p.level} चुनिए`,
     none: 'इनमें से कोई level ठीक नहीं बैठता',
     nearest: (p) => `सबसे क़रीब: ${p.levels}।`,
     tryOthers: 'Raft और SERIAL guarantee देते हैं, अगर समय-सीमा में उनके round trip पूरे हो सकें।',
     only: 'यहाँ सिर्फ़ यही level समय-सीमा के अंदर guarantee देता है।',
     mostAvailable: 'Guarantee देने वाले level में इसकी availability सबसे ज़्यादा है।',
-    quickest: 'Guarantee और सबसे ज़्यादा availability वाले level में यह सबसे तेज़ है।',
+    quickest: 'Guarantee देने वाले बेहतर level की availability लगभग बराबर है, और उनमें यह सबसे तेज़ है।',
     costsLabel: 'इसकी क़ीमत',
     costs: (p) =>
       `सबसे बुरे हाल वाले शहर को साल में ${p.hours} जवाब नहीं मिलता, और write का p99 ${p.p99} है।`,
@@ -79,7 +79,7 @@ export const hi: DecideMessages = {
     level: 'Level',
     safe: '1. जो सुरक्षित नहीं, वह बाहर',
     available: '2. सबसे बुरे शहर में, साल के सबसे कम घंटे बिना जवाब',
-    quick: '3. बराबरी पर, write का कम p99',
+    quick: '3. फ़र्क़ 20% तक हो तो write का कम p99',
     calm: (p) =>
       `बिना ख़राबी के भी ${p.level} में ${p.of} में से ${p.missed} रिक्वेस्ट को जवाब नहीं मिला, जो साल के ${p.hours} बनते हैं; ज़्यादा रन या ज़्यादा key से यह बदल सकता है।`,
     guaranteed: (p) => `Guarantee है; ${count(p.n)} बार चलाया, कभी नहीं टूटी`,
@@ -89,12 +89,12 @@ export const hi: DecideMessages = {
   },
   grid: {
     title: 'हर level, हर ख़राबी में',
-    lead: 'शहरों का हाल और रन देखने के लिए खाना दबाइए।',
+    lead: 'शहरों का हाल और रन देखने के लिए कोई सेल दबाइए।',
     availability: 'सबसे बुरे शहर की availability',
     p99: 'write का p99',
     lostMark: 'पक्के होकर खोए write',
     lost: (p) => `${p.lost} खोए`,
-    key: 'हर खाने में: सबसे बुरे शहर की availability · write का p99 · पक्के होकर खोए कुल write।',
+    key: 'हर सेल में: सबसे बुरे शहर की availability · write का p99 · पक्के होकर खोए कुल write।',
     leader: (p) => `Raft का leader ${p.name} में है, क्योंकि वहाँ से औसत write सबसे तेज़ होता है।`,
     noPairs: 'जोड़ियों के लिंक तोड़कर नहीं चलाया गया; वे घंटे बिना ख़राबी के गिने गए हैं।',
   },
@@ -108,7 +108,7 @@ export const hi: DecideMessages = {
     lost: 'खोए write',
     doubled: 'दोहरे write',
     summary: (p) =>
-      `${p.n} बार चलाया, और गिनती सबका जोड़ है। सबसे बुरे शहर की availability ${p.least} से ${p.most} रही। एक रिक्वेस्ट में ${p.messages} मैसेज लगते हैं। ऐसे एक घंटे का ख़र्च ${p.rupees} है।`,
+      `${p.n} बार चलाया, और गिनती सबका जोड़ है। सबसे बुरे शहर की availability ${p.range} रही। एक रिक्वेस्ट में ${p.messages} मैसेज लगते हैं। ऐसे एक घंटे का ख़र्च ${p.rupees} है।`,
     noneLost: (p) => `${p.n} बार में कोई write नहीं खोया, पर सिर्फ़ इससे guarantee नहीं बनती।`,
     see: 'होते हुए देखिए',
   },
@@ -169,6 +169,7 @@ export const hi: DecideMessages = {
     title: 'Consistency level का चुनाव',
     subtitle: (p) => `${p.sites} · ${p.data} · समय-सीमा ${p.deadline}`,
     prices: 'क़ीमतें',
+    roundTrips: 'आख़िरी कॉलमों में round trip हैं।',
     assumptions: 'क्या माना गया है',
     run: 'एक रन 25 s का है, और ख़राबी 5 से 20 s तक रहती है। Availability और latency 8 s से गिनी जाती हैं। बिना जवाब की रिक्वेस्ट की latency अनंत मानी जाती है।',
     traffic: (p) =>
@@ -188,13 +189,13 @@ export const hi: DecideMessages = {
   notes: {
     'no-table': () => 'Round trip की टेबल नहीं मिली। पहली पंक्ति और पहले कॉलम में जगहों के नाम होने चाहिए।',
     'long-row': (p) =>
-      `लाइन ${p.line}, ${p.from}: “${p.text}” के ऊपर कोई नाम नहीं है। अगर दशमलव में कॉमा है, तो खानों को सेमीकोलन या टैब से अलग कीजिए।`,
+      `लाइन ${p.line}, ${p.from}: “${p.text}” के ऊपर कोई नाम नहीं है। अगर दशमलव में कॉमा है, तो सेल को सेमीकोलन या टैब से अलग कीजिए।`,
     'bad-cell': (p) =>
       `लाइन ${p.line}, ${p.from}–${p.to}: “${p.text}” round trip नहीं है। 30, 30 ms या 0.03 s की तरह लिखिए, 1 s तक।`,
     'ambiguous-cell': (p) =>
       `लाइन ${p.line}, ${p.from}–${p.to}: “${p.text}” का कॉमा दशमलव का भी हो सकता है, हज़ार का भी। बिंदु लगाकर लिखिए।`,
     'cell-twice': (p) =>
-      `लाइन ${p.line}, ${p.from}–${p.to}: “${p.text}” इसी जोड़ी के पिछले खाने से अलग है।`,
+      `लाइन ${p.line}, ${p.from}–${p.to}: “${p.text}” इसी जोड़ी के पिछले सेल से अलग है।`,
     'unknown-site': (p) => `टेबल में “${p.name}” नहीं है। ये नाम हैं: ${p.names}।`,
     'too-many-sites': (p) => `ये ${p.n} डेटा सेंटर हैं। ज़्यादा से ज़्यादा ${p.limit} चुनिए।`,
     'too-few-sites': () => 'कम से कम दो डेटा सेंटर चाहिए।',
@@ -206,7 +207,7 @@ export const hi: DecideMessages = {
     'matrix-shape': (p) =>
       `roundTripsMs में ${p.n} पंक्तियाँ चाहिए, और हर पंक्ति में ${p.n} संख्याएँ: हर site की एक।`,
     'no-round-trip': (p) =>
-      `${p.a}–${p.b} का round trip किसी भी तरफ़ से नहीं दिया गया। ख़ाली खाने या 0 का मतलब है “नापा नहीं गया”।`,
+      `${p.a}–${p.b} का round trip किसी भी तरफ़ से नहीं दिया गया। ख़ाली सेल या 0 का मतलब है “नापा नहीं गया”।`,
     'too-many-hours': () => `ख़राबियों के घंटों का जोड़ साल के ${count(8760)} घंटों से ज़्यादा है।`,
     'bad-link': () => 'फ़ैसले का यह लिंक ख़राब या अधूरा है।',
     'sites-of-file': () => '--sites सिर्फ़ टेबल में से चुनता है। फ़ैसले की फ़ाइल में site पहले से लिखी हैं।',

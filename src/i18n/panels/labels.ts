@@ -93,8 +93,8 @@ export const PANEL_LABELS = {
   },
   decide: {
     en: { title: 'Decide', means: 'Choose a consistency level for your own data centres' },
-    'hi-Latn': { title: 'Chuniye', means: 'Apne data centres ke liye consistency level' },
-    hi: { title: 'चुनिए', means: 'अपने डेटा सेंटर के लिए consistency level' },
+    'hi-Latn': { title: 'Faisla', means: 'Apne data centres ke liye consistency level' },
+    hi: { title: 'फ़ैसला', means: 'अपने डेटा सेंटर के लिए consistency level' },
   },
   glossary: {
     en: { title: 'Glossary', means: 'What each term means, and a run that shows it' },

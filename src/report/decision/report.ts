@@ -53,9 +53,8 @@ export function decisionReport(
     const value = decision.prices[name];
     const source = priceSource(text, name, value === DEFAULT_PRICES[name]);
     return [
-      text.rupees.prices[name],
+      [text.rupees.prices[name], el('small', ` (${source})`)],
       value < 1000 ? String(value) : count(value),
-      el('small', source),
     ];
   });
   const first = [
@@ -72,28 +71,31 @@ export function decisionReport(
       gridTable(text, outcome),
       el('p.note', `${text.grid.key} ${gridNotes(text, plan)}`),
     ),
+  ];
+  const second = [
     section(
       answers.title,
       table(
-        [answers.site, answers.replicas, answers.rate, ...names.map((name) => `↔ ${name}`)],
+        [answers.site, answers.replicas, answers.rate, ...names.map((name) => `${name}, ms`)],
         decision.sites.map(({ replicas, rate }, i) =>
           [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
         ),
       ),
       el(
         'p.note',
-        [`↔ ${answers.roundTrips}.`, ...extras.warnings.map((one) => noteText(text, one))].join(
-          ' ',
-        ),
+        [says.roundTrips, ...extras.warnings.map((one) => noteText(text, one))].join(' '),
       ),
     ),
-  ];
-  const second = [
     section(
       text.rupees.title,
       table(year.head, year.rows),
       bullets(year.breakEvens),
-      table([says.prices, '', ''], prices),
+      el(
+        'div.columns',
+        [prices.slice(0, 5), prices.slice(5)].map((some) =>
+          el('div', table([says.prices, ''], some)),
+        ),
+      ),
     ),
     load &&
       section(

@@ -7,7 +7,7 @@ export const hiLatn: NavigationMessages = {
     playgroundShort: 'Play',
     systems: 'Systems',
     learn: 'Seekhiye',
-    decide: 'Chuniye',
+    decide: 'Faisla',
     laboratory: 'Laboratory',
     operate: 'Operate',
     glossary: 'Glossary',

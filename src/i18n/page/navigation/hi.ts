@@ -7,7 +7,7 @@ export const hi: NavigationMessages = {
     playgroundShort: 'प्ले',
     systems: 'सिस्टम',
     learn: 'सीखिए',
-    decide: 'चुनिए',
+    decide: 'फ़ैसला',
     laboratory: 'लैब',
     operate: 'संचालन',
     glossary: 'शब्दावली',

@@ -91,9 +91,9 @@ function useSettledFile(file: DecisionFile): DecisionFile {
 function usePausedRun(): void {
   const { app } = useShell();
   useEffect(() => {
-    const { playing } = app.store.getState();
+    const { playing, run } = app.store.getState();
     app.actions.play(false);
-    return () => void (playing && app.actions.play(true));
+    return () => void (playing && app.store.getState().run === run && app.actions.play(true));
   }, [app]);
 }
 
@@ -103,7 +103,7 @@ function Decide(props: {
   readonly problems: ProblemMessages;
 }) {
   const { text, says, problems } = props;
-  useMemo(openAddressed, []);
+  useState(openAddressed);
   usePausedRun();
   const isWide = !useSyncExternalStore(onResize, () => matchMedia(BREAKPOINTS.narrow).matches);
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);

@@ -34,7 +34,11 @@ export function Results(props: {
   const row = plan.rows.findIndex(({ level }) => level === opened?.level);
   const column = plan.columns.findIndex(({ id }) => id === opened?.failure);
   const cell = cells[row]?.[column];
-  const [rows, columns] = turned(levels, failures);
+  const [rows, columns] = turned(
+    // On a phone, LOCAL_QUORUM may break after its underscore.
+    isWide ? levels : levels.map((name) => name.replace('_', '_\u200b')),
+    failures,
+  );
   return (
     <>
       <Grid
@@ -124,8 +128,7 @@ function OpenedCell(props: {
   ];
   const summary = says.summary({
     n: cell.runs,
-    least: percent(cell.range[0]),
-    most: percent(cell.range[1]),
+    range: [...new Set(cell.range.map(percent))].join('–'),
     messages: count(cell.messagesPerRequest),
     rupees: rupees(totalOf(hourCostOf(plan.decision, cell))),
   });

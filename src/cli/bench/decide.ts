@@ -1,0 +1,70 @@
+/** Benchmark P20: `decide` on three cities, beside the same runs made cell by cell with the released `simulate --runs`. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Scenario } from '../../engine/index.ts';
+import { DECISION_RUNS, DEFAULT_DECISION, planGrid } from '../../engine/internal.ts';
+import { decisionText, resolveDecision } from '../../scenario-io/decision-file.ts';
+import { NO_BASELINE, checkOut } from './baseline.ts';
+import { measuredRow, notMeasured } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+
+/** The released engine has no Paxos. */
+const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIAL');
+/** Makes a process print its processor time, with that of its threads, as it ends. */
+const PRINT_CPU =
+  "data:text/javascript,process.on('exit',()=>{const{user,system}=process.cpuUsage();console.error('cpu',user+system)})";
+
+/** Seconds on the wall clock and of processor time, for these commands one after another. */
+function timed(tree: string, commands: readonly (readonly string[])[]) {
+  const began = performance.now();
+  let cpu = 0;
+  for (const command of commands) {
+    const argv = ['--import', PRINT_CPU, join(tree, 'src/cli/launch.mjs'), ...command];
+    const { status, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
+    if (status !== 0) throw new Error(stderr);
+    cpu += Number(/(\d+)\s*$/.exec(stderr)![1]) / 1e6;
+  }
+  return { wall: (performance.now() - began) / 1000, cpu };
+}
+
+export function decisionSpeed(root: string, runs = DECISION_RUNS): BenchRow {
+  const folder = mkdtempSync(join(tmpdir(), 'cap-local-decide-'));
+  try {
+    if (!checkOut(root, folder, ['package-lock.json', 'test']))
+      return notMeasured('P20', NO_BASELINE);
+    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+    const saved = (name: string, text: string): string => {
+      writeFileSync(join(folder, name), text);
+      return join(folder, name);
+    };
+    const shared = resolveDecision({ ...DEFAULT_DECISION, levels: SHARED_LEVELS });
+    if (!shared.ok) throw new Error(shared.problem.kind);
+    const options = ['--runs', String(runs), '--json'];
+    const cells = planGrid(shared.value.decision).rows.flatMap(({ level, run, failures }) =>
+      failures.map((failure, i) => {
+        const timeline = failure.toSorted((a, b) => a.at - b.at);
+        const text = JSON.stringify({ ...(run.scenario as Scenario), timeline });
+        return ['simulate', saved(`${level}-${i}.json`, text), ...options];
+      }),
+    );
+    const decide = ['decide', saved('decision.json', decisionText(DEFAULT_DECISION)), ...options];
+    // A command's first start builds it.
+    for (const tree of [root, folder]) timed(tree, [['simulate', '--help']]);
+    const baseline = timed(folder, cells);
+    const today = timed(root, [[...decide, '--levels', SHARED_LEVELS.join()]]);
+    const whole = timed(root, [decide]);
+    const tenths = (value: number): number => Math.round(value * 10) / 10;
+    return measuredRow('P20', baseline.wall / today.wall, {
+      seconds: tenths(today.wall),
+      baselineSeconds: tenths(baseline.wall),
+      withSerialSeconds: tenths(whole.wall),
+      cpuSeconds: tenths(today.cpu),
+      baselineCpuSeconds: tenths(baseline.cpu),
+      cores: availableParallelism(),
+    });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

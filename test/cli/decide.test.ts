@@ -1,0 +1,55 @@
+/** Runs `decide` in a child process, because its worker threads need the built bundle. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { command } from './command.ts';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+const folder = mkdtempSync(join(tmpdir(), 'cap-local-decide-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const [FORMULA, MARKUP] = ['=1+1', '<img src=x>, "B"'];
+const table = join(folder, 'table.tsv');
+writeFileSync(table, `\t${FORMULA}\t${MARKUP}\tC\n${FORMULA}\t\t20\n${MARKUP}\t20\t\t30\nC\n`);
+const decide = (...options: string[]) =>
+  command([
+    'decide',
+    table,
+    '--sites',
+    `${FORMULA}, "${MARKUP.replaceAll('"', '""')}"`,
+    '--runs',
+    '1',
+    ...options,
+  ]);
+
+test('the report keeps names as text, and its command gives a cell for each level, failure and site', async () => {
+  const { stdout: html, code } = await decide('--levels', 'raft', '--html');
+  expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
+  expect(html).toContain('Choose Raft');
+  const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');
+  const result = JSON.parse((await command([...repeated, '--json'])).stdout);
+  expect(result).toMatchObject({ recommended: 'RAFT', sites: [{ id: FORMULA }, { id: MARKUP }] });
+  expect(result.cells).toHaveLength(6 * 2);
+  expect(result.cells[3]).toMatchObject({
+    level: 'RAFT',
+    failure: `off:${FORMULA}`,
+    site: MARKUP,
+    availability: 0,
+    writeMs: { p50: null, p99: null },
+    lostWrites: 0,
+  });
+});
+
+test('exits with 1 if no level fits, and writes no formula into the CSV', async () => {
+  const { stdout, code } = await decide('--levels', 'LOCAL_QUORUM', '--csv');
+  expect(code).toBe(1);
+  expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
+});
+
+test('exits with 2 and names the pair if a round trip is missing', async () => {
+  const { stdout, stderr, code } = await command(['decide', table]);
+  expect([stdout, code]).toEqual(['', 2]);
+  expect(stderr).toContain('=1+1–C is missing');
+});

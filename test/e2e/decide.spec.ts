@@ -1,0 +1,77 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { DEFAULT_DECISION } from '../../src/engine/internal.ts';
+import { en as text } from '../../src/i18n/decide/en.ts';
+import { hi } from '../../src/i18n/decide/hi.ts';
+import { en as grid } from '../../src/i18n/grid/en.ts';
+import { encodeDecision } from '../../src/share/decision.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+const MEASURING = { timeout: 180_000 };
+test.describe.configure({ timeout: 400_000 });
+
+const verdict = (page: Page, words = text) => page.getByRole('region', { name: words.verdict.label });
+
+async function paste(page: Page, table: string): Promise<void> {
+  await page.getByLabel(text.answers.paste).click();
+  await page.keyboard.insertText(table);
+}
+
+test('four actions lead from the playground to a report of two pages, whose figures the command repeats', async ({ page }) => {
+  await page.addInitScript(() => (window.print = () => void (document.body.dataset['printed'] = '')));
+  await page.goto('./?playground');
+  await on.destination({ page }, CATALOGUES.en.navigation.decide).click();
+  await paste(page, 'Source\tPune\tSingapore\r\nPune\t\t52\r\nSingapore\t54\t\r\n');
+  await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
+  await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();
+  await expect(verdict(page)).toContainText('Choose Raft', MEASURING);
+  await on.button({ page }, text.take.print).click();
+  await expect(page.locator('body[data-printed]')).toBeAttached();
+
+  await on.button({ page }, grid.stop).click();
+  await expect(on.button({ page }, grid.resume)).toBeVisible();
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+
+  await page.getByText(text.take.title).click();
+  const saving = page.waitForEvent('download');
+  await on.button({ page }, text.take.json).click();
+  const saved = readFileSync(await (await saving).path(), 'utf8');
+  const [, ...argv] = (await page.locator('.printed code').textContent())!.split(' ');
+  const launcher = new URL('../../src/cli/launch.mjs', import.meta.url).pathname;
+  const { stdout } = spawnSync(process.execPath, [launcher, ...argv.with(-1, '--json')], { encoding: 'utf8' });
+  expect(saved).toBe(stdout);
+
+  await page.reload();
+  await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
+});
+
+test('a pair that was not measured is named, and typing it starts the runs', async ({ page }) => {
+  await page.goto('./?decide');
+  await paste(page, ',A,B,C\nA,,20,0\nB,20,,30\nC,,30,');
+  await expect(page.getByRole('alert')).toContainText('A–C is missing');
+  await expect(verdict(page)).toHaveCount(0);
+  await page.getByLabel('Round trip A–C').fill('0.04 s');
+  await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
+});
+
+test('on a phone a cell lists its cities and opens its run, and Back returns to the grid', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await presetLanguage(page, 'hi', true);
+  await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, levels: ['RAFT'] })}`);
+  await expect(verdict(page, hi)).toContainText('Raft', MEASURING);
+  const cell = page.getByRole('button', { name: /^मुंबई, दिल्ली का लिंक टूटा, Raft/ });
+  await cell.click();
+  await expect(page.getByRole('row', { name: /^दिल्ली 0%/ })).toBeInViewport();
+  await injectAxe(page);
+  expect([...(await axeViolations(page)), ...(await layoutDefects(page))]).toEqual([]);
+  await on.button({ page }, hi.cell.see).click();
+  await expect(page.locator('.map-sign[data-host="delhi"]').first()).toBeVisible();
+  await page.goBack();
+  await expect(cell).toContainText('0%');
+});

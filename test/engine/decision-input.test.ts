@@ -1,0 +1,208 @@
+import { describe, expect, test } from 'vitest';
+import { DEFAULT_DECISION, cityNamed } from '../../src/engine/internal.ts';
+import { en } from '../../src/i18n/decide/en.ts';
+import { en as problems } from '../../src/i18n/problems/en.ts';
+import { decisionProblemText, noteText } from '../../src/report/decision/text.ts';
+import * as files from '../../src/scenario-io/decision-file.ts';
+import type { Noted } from '../../src/scenario-io/decision-notes.ts';
+import { readRoundTripTable } from '../../src/scenario-io/round-trip-table.ts';
+import { decodeDecision, encodeDecision } from '../../src/share/decision.ts';
+
+function valueOf<T>(read: Noted<T>): T {
+  if (read.ok) return read.value;
+  throw new Error(decisionProblemText(en, problems, read.problem));
+}
+
+function pasted(text: string, sites?: readonly string[]) {
+  const table = valueOf(readRoundTripTable(text));
+  const file = valueOf(files.withTable(DEFAULT_DECISION, table, sites ?? table.names));
+  const { decision, warnings } = valueOf(files.resolveDecision(file));
+  return {
+    ...decision,
+    names: decision.sites.map(({ id }) => id),
+    warnings: warnings.map((one) => noteText(en, one)),
+  };
+}
+
+const fromFile = (text: string) =>
+  valueOf(files.resolveDecision(valueOf(files.readDecisionFile(text))));
+
+const CITIES = ['Mumbai', 'Delhi', 'Bengaluru'];
+const CSV = 'Source,Mumbai,Delhi,Bengaluru\nMumbai,,30,25\nDelhi,30,,40.5\nBengaluru,25,40.5,\n';
+const MATRIX = [
+  [0.5, 30, 25],
+  [30, 0.5, 40.5],
+  [25, 40.5, 0.5],
+];
+const TABS = CSV.replaceAll(',', '\t');
+
+describe('a table of round trips', () => {
+  test.each(
+    Object.entries({
+      commas: CSV,
+      tabs: TABS,
+      'tabs and a decimal comma': TABS.replaceAll('.', ','),
+      'semicolons and a decimal comma': `sep=;\n${CSV.replaceAll(',', ';').replaceAll('.', ',')}`,
+      'quoted cells': CSV.replaceAll(/[^,\n]+/g, '"$&"').replaceAll('.', ','),
+      Markdown:
+        '# Latency, in ms\n\n| Source | Mumbai | Delhi | Bengaluru |\n|---|--:|--:|--:|\n| **Mumbai** | | 30 | 25 |\n| **Delhi** | 30 | | 40.5 |\n| **Bengaluru** | 25 | 40.5 | |',
+      spaces:
+        '           Mumbai  Delhi  Bengaluru\nMumbai     -  30  25\nDelhi      30  -  40.5\nBengaluru  25  40.5  -',
+      'a title, a BOM, empty rows and CRLF':
+        `\uFEFFRound trips,P50\nYear,2025\n,,,\n${CSV.replace('\nDelhi', '\n\nDelhi')}Source: our probes`.replaceAll(
+          '\n',
+          '\r\n',
+        ),
+      'an empty corner': TABS.replace('Source', ''),
+      'no corner': TABS.replace('Source\t', ''),
+      'an empty first column': CSV.replaceAll(/^(?=.)/gm, ','),
+      'row numbers':
+        'No,Source,Mumbai,Delhi,Bengaluru\n1,Mumbai,,30,25\n2,Delhi,30,,40.5\n3,Bengaluru,25,40.5,',
+      'the names last':
+        'Mumbai,Delhi,Bengaluru,Source\n,30,25,Mumbai\n30,,40.5,Delhi\n25,40.5,,Bengaluru',
+      'another order and case':
+        ',BENGALURU, mumbai ,delhi (ms)\nDelhi,40.5,30,0\nMumbai,25,-,30\nBengaluru,,25,40.5',
+      'an upper triangle': ',Mumbai,Delhi,Bengaluru\nMumbai,,30,25\nDelhi,,,40.5\nBengaluru,,,',
+      'a lower triangle without its diagonal': ',Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
+      'two directions that are close': CSV.replace('Mumbai,,30', 'Mumbai,,29').replace(
+        'Delhi,30',
+        'Delhi,31',
+      ),
+      '0, a dash and n/a for not measured':
+        ',Mumbai,Delhi,Bengaluru\nMumbai,0,0,25\nDelhi,30,0,-\nBengaluru,n/a,40.5,0',
+      units:
+        ',Mumbai,Delhi,Bengaluru\nMumbai,,30 ms,0.025 s\nDelhi,0.03s,,40.5MS\nBengaluru,25,40500 µs,',
+      'a row of averages and a column of remarks':
+        'Source,Mumbai,Delhi,Bengaluru,Owner\nMumbai,,30,25,ops\nDelhi,30,,40.5,\nBengaluru,25,40.5,,\nAverage,27.5,35,33,',
+      'two tables':
+        'Source,Mumbai\nDelhi,30\nBengaluru,25\n\nSource,Delhi\nMumbai,30\nBengaluru,40.5',
+    }),
+  )('is the same matrix with %s', (_, text) => {
+    expect(pasted(text).names.toSorted()).toEqual(CITIES.toSorted());
+    expect(pasted(text, CITIES)).toMatchObject({ roundTripsMs: MATRIX, warnings: [] });
+  });
+
+  test.each([
+    [
+      'a pair missing both ways',
+      CSV.replace('40.5\n', '0\n').replace('40.5', ''),
+      'Delhi–Bengaluru is missing',
+    ],
+    ['a word', CSV.replace('Delhi,30', 'Delhi,slow'), 'Line 3, Delhi–Mumbai: “slow”'],
+    ['a negative time', CSV.replace('25', '-25'), 'Line 2, Mumbai–Bengaluru: “-25”'],
+    ['a comma that may group', TABS.replace('25', '1,200'), 'Line 2, Mumbai–Bengaluru: the comma'],
+    [
+      'an unquoted decimal comma',
+      CSV.replaceAll('.', ','),
+      'Line 3, Delhi: “5” has no name above it',
+    ],
+    ['a row twice', `${CSV}delhi,33,,40.5`, 'Line 5, Delhi–Mumbai: “33” differs'],
+    ['no names', '0,30\n30,0', 'No table of round trips'],
+  ])('is refused, with the place, for %s', (_, text, message) => {
+    expect(() => pasted(text)).toThrow(message);
+  });
+
+  test('warns of directions that differ, and of a time that light cannot make', () => {
+    const { roundTripsMs, warnings } = pasted(',Mumbai,Delhi\nMumbai,2,8\nDelhi,10,');
+    expect(roundTripsMs).toEqual([
+      [2, 9],
+      [9, 0.5],
+    ]);
+    expect(warnings).toEqual([
+      expect.stringContaining('over 10% apart'),
+      expect.stringMatching(/^Mumbai–Delhi needs at least 11.5 ms.* One way, perhaps\?$/),
+    ]);
+  });
+
+  test('of fifty regions, reads only the chosen ones, and refuses them all', () => {
+    const names = [
+      'Central India',
+      'Singapore',
+      'ap-south-1',
+      ...Array.from({ length: 47 }, (_, i) => `Region ${i}`),
+    ];
+    const rows = names.map((name, i) => [
+      name,
+      ...names.slice(0, 40).map((_, j) => (j === 30 ? '?' : 10 * (i + j))),
+    ]);
+    const text = [['Source', ...names.slice(0, 40)], ...rows]
+      .map((row) => row.join(','))
+      .join('\n');
+    expect(pasted(text, ['singapore', 'AP-SOUTH-1']).roundTripsMs[0]).toEqual([20, 30]);
+    expect(() => pasted(text)).toThrow('50 data centres. Choose at most 16');
+    expect(() => pasted(text, ['Pune', 'Singapore'])).toThrow('no “Pune”');
+  });
+
+  test('knows India’s cloud regions by name', () => {
+    const names = [
+      'ap-south-1',
+      'Asia Pacific (Hyderabad)',
+      'centralindia',
+      'asia-south2',
+      'Singapore',
+    ];
+    expect(names.map((name) => cityNamed(name)?.name)).toEqual([
+      'Mumbai',
+      'Hyderabad',
+      'Pune',
+      'Delhi',
+      undefined,
+    ]);
+  });
+});
+
+describe('a decision file', () => {
+  const fileOf = (more: object) =>
+    JSON.stringify(
+      { version: 1, kind: 'decision', sites: [{ id: 'mumbai' }, { id: 'delhi' }], ...more },
+      null,
+      1,
+    );
+
+  test('estimates the round trips that it leaves out, and says so', () => {
+    const { decision, warnings } = fromFile(
+      fileOf({ data: 'Stock', deadline: '250 ms', levels: ['raft'] }),
+    );
+    expect(decision).toMatchObject({ data: 'stock', deadline: 250_000, levels: ['RAFT'] });
+    expect(decision.roundTripsMs[0]).toEqual([0.5, 27.6]);
+    expect(warnings.map(({ kind }) => kind)).toEqual(['estimated']);
+  });
+
+  test.each([
+    [
+      {
+        roundTripsMs: [
+          [0, 0],
+          [null, 0],
+        ],
+      },
+      'mumbai–delhi is missing',
+    ],
+    [{ roundTripsMs: [[0, 30]] }, '2 rows of 2 numbers'],
+    [{ sites: [{ id: 'mumbai' }, { id: 'Tokyo' }] }, 'mumbai–Tokyo is missing'],
+    [{ sites: [{ id: 'mumbai' }, { id: 'Mumbai' }] }, 'listed twice'],
+    [{ sites: [{ id: 'mumbai' }] }, 'At least two'],
+    [{ sites: Array.from({ length: 17 }, (_, i) => ({ id: `s${i}` })) }, /sites.*16/],
+    [{ levels: ['QUORUMM'] }, /line 13.*QUORUMM/],
+    [{ hours: { off: 8000, storm: 800 } }, 'more than a year'],
+  ])('is refused for %j', (more, message) => {
+    expect(() => fromFile(fileOf(more))).toThrow(message);
+  });
+
+  test('survives being saved and being sent as a link', () => {
+    const file = { ...DEFAULT_DECISION, deadline: 123_456, keys: 7 };
+    expect(valueOf(files.readDecisionFile(files.decisionText(file)))).toEqual(file);
+    expect(JSON.parse(decodeDecision(encodeDecision(file))!)).toEqual(file);
+    expect(decodeDecision(encodeDecision(file).slice(0, -9))).toBeNull();
+  });
+
+  test('opens from a link of the first release', () => {
+    const link = '1.G-hEgF8VSurAqhIYwViTjbGBjpFprE40kAbzTQyAHCNTIA3mj6YlGqQlAA';
+    expect(fromFile(decodeDecision(link)!).decision).toMatchObject({
+      data: 'money',
+      deadline: 1_000_000,
+      prices: { machineMonth: 25_000 },
+      sites: CITIES.map((id) => ({ id })),
+    });
+  });
+});

@@ -1,0 +1,271 @@
+import { describe, expect, test } from 'vitest';
+import { measureLoad } from '../../src/engine/decision/load.ts';
+import { measureFailures } from '../../src/engine/decision/measure.ts';
+import { builtIn, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import * as engine from '../../src/engine/internal.ts';
+import type { Decision, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
+import { branchesOf } from '../../src/engine/reading/branches.ts';
+
+const { DEFAULT_DECISION, FAILURE_SPAN, RUN_END, gridTask, planGrid, summariseCell } = engine;
+const PROVE = Boolean(process.env['PROVE']);
+const LONG = 300_000;
+
+const decisionWith = (change: Partial<Decision> = {}): Decision => ({
+  ...DEFAULT_DECISION,
+  roundTripsMs: [
+    [0.5, 30, 25],
+    [30, 0.5, 40],
+    [25, 40, 0.5],
+  ],
+  ...change,
+});
+
+/** One level's cells for these failures, from seed 1. */
+function cellsOf(plan: GridPlan, row: number, ids = plan.columns.map(({ id }) => id)) {
+  const { run, failures } = plan.rows[row]!;
+  const chosen = ids.map((id) => failures[plan.columns.findIndex((one) => one.id === id)]!);
+  const task = gridTask(plan, { run, failures: chosen }, 1);
+  return [...measureFailures(task)].map((figures) => summariseCell([figures]));
+}
+
+const plan = planGrid(decisionWith());
+let measured: engine.GridCells | undefined;
+const grid = () => (measured ??= plan.rows.map((_, row) => cellsOf(plan, row)));
+const cell = (level: DecisionLevel, failure: string) =>
+  grid()[plan.decision.levels.indexOf(level)]![plan.columns.findIndex(({ id }) => id === failure)]!;
+
+describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG }, () => {
+  const NO = Infinity;
+  /** One round to the fifth nearest of nine replicas, and Raft led from Mumbai, calculated from the round trips. */
+  const CALCULATED = [
+    ['none', [25, 30, 25], [25, 55, 50]],
+    ['off:Mumbai', [NO, 40, 40], null],
+    ['off:Delhi', [25, NO, 25], [25, NO, 50]],
+    ['off:Bengaluru', [30, 30, NO], [30, 60, NO]],
+    ['apart:Mumbai:Delhi', [25, 40, 25], [25, NO, 50]],
+    ['apart:Mumbai:Bengaluru', [30, 30, 40], [30, 60, NO]],
+    ['apart:Delhi:Bengaluru', [25, 30, 25], [25, 55, 50]],
+  ] as const;
+
+  test.each(CALCULATED)(
+    'each level is within 1.5 ms of the calculation with %s',
+    (failure, round, led) => {
+      const times = (rounds: number) => round.map((ms) => rounds * ms);
+      const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
+      const raft = led ?? (isFromDelhi ? [NO, 40, 80] : [NO, 80, 40]);
+      const expected = {
+        RAFT: [raft, raft],
+        SERIAL: [times(3), times(4)],
+        QUORUM: [times(1), times(2)],
+        LOCAL_QUORUM: [
+          [0, 0, 0],
+          [0, 0, 0],
+        ],
+      };
+      for (const [level, [read, write]] of Object.entries(expected)) {
+        for (const [i, { availability, readMs, writeMs }] of cell(
+          level as DecisionLevel,
+          failure,
+        ).sites.entries()) {
+          if (write![i] === NO) expect([availability, writeMs.p50], level).toEqual([0, NO]);
+          else {
+            expect(Math.abs(readMs.p50! - read![i]!), level).toBeLessThanOrEqual(1.5);
+            expect(Math.abs(writeMs.p50! - write![i]!), level).toBeLessThanOrEqual(1.5);
+          }
+        }
+      }
+    },
+  );
+
+  test('for money, the levels that lose writes are struck out, and latency decides between the others', () => {
+    const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
+    expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
+    expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
+  });
+
+  test('the recommendation changes at the hours that it names', () => {
+    const { rival } = engine.recommend(plan, grid());
+    const chosenAt = (hours: number) => {
+      const decision = decisionWith({ hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours } });
+      return engine.recommend({ ...plan, decision }, grid()).chosen?.level;
+    };
+    const step = rival!.more ? 0.001 : -0.001;
+    expect([chosenAt(rival!.hours - step), chosenAt(rival!.hours + step)]).toEqual([
+      'RAFT',
+      'SERIAL',
+    ]);
+  });
+
+  test('a level without the guarantee is struck out even if no run broke it, and the nearest are named', () => {
+    const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
+    const rows = plan.rows.slice(2).toReversed();
+    const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [grid()[3]!, clean]);
+    expect(standings.map(({ struck }) => struck)).toEqual(['breaks', 'not-guaranteed']);
+    expect([chosen, ...nearest.map(({ level }) => level)]).toEqual([
+      null,
+      'QUORUM',
+      'LOCAL_QUORUM',
+    ]);
+  });
+
+  test('refusing Delhi’s 10 payments a second for an hour costs ₹36,000', () => {
+    expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
+  });
+
+  test('two levels cost the same at their break-even', () => {
+    const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
+    // The runs of one seed may lose no write while all is calm, and the local level would then always be cheaper.
+    const [calm, ...others] = grid()[3]!;
+    const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
+    const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
+    const costs = (off: number) => {
+      const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
+      return engine.yearCostsOf({ ...plan, decision }, cells, 'RAFT');
+    };
+    const { hours, more } = costs(3)[3]!.breakEven!;
+    expect(more).toBe(true);
+    expect(costs(hours)[3]!.total).toBeCloseTo(costs(hours)[0]!.total, 3);
+    expect(costs(hours + 1)[3]!.total).toBeLessThan(costs(hours + 1)[0]!.total);
+  });
+
+  test.each([
+    ['QUORUM', 'storm'],
+    ['LOCAL_QUORUM', 'off:Delhi'],
+  ] as const)('%s with %s counts what the run’s own measures count', (level, failure) => {
+    const { run, failures } = plan.rows.find((row) => row.level === level)!;
+    const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
+    const simulation = createSimulation({ ...run, interventions });
+    simulation.runUntil(RUN_END);
+    const value = (measure: 'lostWrites' | 'staleReads') =>
+      engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
+    const forks = simulation.measures().violations.filter(({ kind, blame }) => {
+      const { invokedAt } = simulation.operation(blame)!;
+      return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
+    });
+    const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
+    expect(lostWrites).toBeGreaterThan(0);
+    expect([lostWrites, staleReads, doubledWrites]).toEqual([
+      value('lostWrites'),
+      value('staleReads'),
+      forks.length,
+    ]);
+  });
+});
+
+test('a branch from a shared start is the run that it would be alone', () => {
+  const { run, failures } = plan.rows[0]!;
+  const until = FAILURE_SPAN.from + 2_000_000;
+  const alone = failures.map((interventions) => {
+    const simulation = createSimulation(
+      { ...run, interventions: [...interventions] },
+      { measured: false },
+    );
+    simulation.runUntil(until);
+    return simulation.traceHash();
+  });
+  const branches = [...branchesOf(createSimulation(run, { measured: false }), failures, until)];
+  expect(branches.map((branch) => branch.traceHash())).toEqual(alone);
+  expect(new Set(alone).size).toBe(failures.length);
+});
+
+test('a link that is longer than the way round is still taken', () => {
+  const roundTripsMs = [
+    [0, 100, 20],
+    [100, 0, 20],
+    [20, 20, 0],
+  ];
+  const [calm] = cellsOf(planGrid(decisionWith({ roundTripsMs, levels: ['ALL'] })), 0, ['none']);
+  expect(calm!.sites.map(({ readMs }) => Math.round(readMs.p50!))).toEqual([100, 100, 20]);
+});
+
+test('data that merges loses nothing in a city that is cut off, where stock is sold twice', () => {
+  const lost = (data: Decision['data']) =>
+    cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
+      .lostWrites;
+  expect(lost('merges')).toBe(0);
+  expect(lost('stock')).toBeGreaterThan(10);
+});
+
+test('a site without clients votes, and is never the worst city', () => {
+  const sites = [
+    { id: 'Mumbai', replicas: 2, rate: 50_000 },
+    { id: 'Delhi', replicas: 2, rate: 1 },
+    { id: 'Witness', replicas: 1, rate: 0 },
+  ];
+  const uneven = planGrid(decisionWith({ sites, levels: ['QUORUM'] }));
+  const [witnessOff, delhiOff] = cellsOf(uneven, 0, ['off:Witness', 'off:Delhi']);
+  expect(witnessOff!.sites.map(({ availability }) => availability)).toEqual([1, 1, null]);
+  expect(delhiOff!.sites.map(({ availability }) => availability)).toEqual([1, 0, null]);
+  expect(uneven.rate).toBeLessThan(30);
+});
+
+test.each([10_000, 5_000_000])(
+  'sixteen sites of any names give valid runs with a deadline of %i µs',
+  (deadline) => {
+    const names = [
+      'Mumbai',
+      'ap-south-1',
+      '=1+1',
+      '<b>',
+      '???',
+      '!!!',
+      'मुंबई',
+      'a.b',
+      'a b',
+      'meera',
+    ];
+    const long = Array.from(
+      { length: 6 },
+      (_, i) => `A very long name of a data centre, number ${i}`,
+    );
+    const sites = [...names, ...long].map((id) => ({ id, replicas: 3, rate: 1000 }));
+    const roundTripsMs = sites.map((_, i) =>
+      sites.map((__, j) => (i === j ? 2 : 1 + 30 * (i + j))),
+    );
+    const { rows, columns } = planGrid(
+      decisionWith({ sites, roundTripsMs, deadline, levels: engine.DECISION_LEVELS }),
+    );
+    expect(columns).toHaveLength(1 + 16 + 2);
+    for (const { run, failures } of rows) {
+      const resolved = resolveScenario({ ...run, interventions: failures.flat() });
+      expect(resolved.ok || resolved.problem).toBe(true);
+    }
+  },
+);
+
+test.each([
+  ['mumbai', 5],
+  ['india', 3],
+])('failures are generated for each place and pair of %s', (name, places) => {
+  const failures = engine.failuresOf(builtIn(name)!, FAILURE_SPAN);
+  expect(failures).toHaveLength(3 + places + (places * (places - 1)) / 2);
+  const interventions = failures.flatMap((one) => one.interventions);
+  expect(resolveScenario({ ...plan.rows[0]!.run, scenario: name, interventions }).ok).toBe(true);
+});
+
+/**
+ * At 1 ms a message, the busiest machine's messages for each write give the ceiling. Under QUORUM the nine share 25,
+ * but reads go to the nearest replicas, so Mumbai's handle 29 / 9 each.
+ */
+const CEILINGS = [
+  ['RAFT', 1000 / 9],
+  ['QUORUM', 9000 / 29],
+  ['LOCAL_QUORUM', 9000 / 19],
+] as const;
+
+test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
+  'the ceiling of %s is within 10 % of the count of its messages',
+  { timeout: LONG },
+  (level, counted) => {
+    const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });
+    const { top, isReached } = engine.ceilingOf([...measureLoad({ decision, level })]);
+    expect(isReached).toBe(true);
+    expect(Math.abs(top!.offered / counted - 1)).toBeLessThan(0.1);
+    expect(top!.busy).toBeGreaterThan(0.85);
+  },
+);
+
+test.runIf(PROVE)('a ceiling beyond the engine’s limits is not claimed', { timeout: LONG }, () => {
+  const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });
+  expect(engine.ceilingOf([...measureLoad({ decision, level: 'RAFT' })]).isReached).toBe(false);
+});
