@@ -147,7 +147,16 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
 
   test('help and error messages name the command as it was invoked', async () => {
     const help = await shellOrThrow(`${direct} --help`, folder);
-    for (const name of ['[--port', 'simulate', 'check', 'swarm', 'battery', 'systems', 'decide', 'schema'])
+    for (const name of [
+      '[--port',
+      'simulate',
+      'check',
+      'swarm',
+      'battery',
+      'systems',
+      'decide',
+      'schema',
+    ])
       expect(help).toContain(`  cap-local ${name} `);
     expect(help).not.toMatch(/npm run|bench/);
     expect(await shellOrThrow(`${direct} --version`, folder)).toBe(`${version}\n`);

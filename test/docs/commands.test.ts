@@ -90,7 +90,7 @@ describe.each(WITH_COMMANDS)('commands in $path', (page) => {
   // Write out the page's named JSON scenarios, because its commands may refer to those files.
   beforeAll(() => {
     for (const json of blocksOf(page.text, 'json')) {
-      const { name } = JSON.parse(json);
+      const { kind, name = kind === 'decision' ? kind : undefined } = JSON.parse(json);
       if (name !== undefined) writeFileSync(join(folder, `${name}.json`), json);
     }
   });

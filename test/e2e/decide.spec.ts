@@ -15,15 +15,20 @@ import { expect, test } from './steps/test.ts';
 const MEASURING = { timeout: 180_000 };
 test.describe.configure({ timeout: 400_000 });
 
-const verdict = (page: Page, words = text) => page.getByRole('region', { name: words.verdict.label });
+const verdict = (page: Page, words = text) =>
+  page.getByRole('region', { name: words.verdict.label });
 
 async function paste(page: Page, table: string): Promise<void> {
   await page.getByLabel(text.answers.paste).click();
   await page.keyboard.insertText(table);
 }
 
-test('four actions lead from the playground to a report of two pages, whose figures the command repeats', async ({ page }) => {
-  await page.addInitScript(() => (window.print = () => void (document.body.dataset['printed'] = '')));
+test('four actions lead from the playground to a report of two pages, whose figures the command repeats', async ({
+  page,
+}) => {
+  await page.addInitScript(
+    () => (window.print = () => void (document.body.dataset['printed'] = '')),
+  );
   await page.goto('./?playground');
   await on.destination({ page }, CATALOGUES.en.navigation.decide).click();
   await paste(page, 'Source\tPune\tSingapore\r\nPune\t\t52\r\nSingapore\t54\t\r\n');
@@ -44,7 +49,9 @@ test('four actions lead from the playground to a report of two pages, whose figu
   const saved = readFileSync(await (await saving).path(), 'utf8');
   const [, ...argv] = (await page.locator('.printed code').textContent())!.split(' ');
   const launcher = new URL('../../src/cli/launch.mjs', import.meta.url).pathname;
-  const { stdout } = spawnSync(process.execPath, [launcher, ...argv.with(-1, '--json')], { encoding: 'utf8' });
+  const { stdout } = spawnSync(process.execPath, [launcher, ...argv.with(-1, '--json')], {
+    encoding: 'utf8',
+  });
   expect(saved).toBe(stdout);
 
   await page.reload();
@@ -60,7 +67,9 @@ test('a pair that was not measured is named, and typing it starts the runs', asy
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone a cell lists its cities and opens its run, and Back returns to the grid', async ({ page }) => {
+test('on a phone a cell lists its cities and opens its run, and Back returns to the grid', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'hi', true);
   await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, levels: ['RAFT'] })}`);

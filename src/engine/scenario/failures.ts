@@ -32,7 +32,9 @@ export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
   const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
-  const ids = [...new Set(sites.map(placeOf))].filter((id) => used.some((site) => placeOf(site) === id));
+  const ids = [...new Set(sites.map(placeOf))].filter((id) =>
+    used.some((site) => placeOf(site) === id),
+  );
   return ids.map((id) => {
     const own = sites.filter((site) => placeOf(site) === id).map((site) => site.id);
     const here = hosts.filter(({ site }) => own.includes(site));

@@ -87,6 +87,7 @@ export const en = {
     safe: '1. Strike out the unsafe',
     available: '2. Fewest hours a year unanswered, in the worst city',
     quick: '3. If within 20%, the lower write p99',
+    hours: (p: P<'hours'>) => `Assumed for each year – ${p.hours}.`,
     calm: (p: P<'level' | 'missed' | 'of' | 'hours'>) =>
       `${p.level} missed ${p.missed} of ${p.of} requests with no failure, which counts as ${p.hours} a year; more runs or more keys may change that.`,
     guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,

@@ -82,6 +82,7 @@ export const hiLatn: DecideMessages = {
     safe: '1. Jo safe nahi, woh bahar',
     available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
     quick: '3. Fark 20% tak ho toh write ka kam p99',
+    hours: (p) => `Har saal ke liye maana gaya hai – ${p.hours}.`,
     calm: (p) =>
       `Bina failure ke bhi ${p.level} mein ${p.of} mein se ${p.missed} requests ko jawab nahi mila, jo saal ke ${p.hours} bante hain; zyada runs ya zyada keys se yeh badal sakta hai.`,
     guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,

@@ -29,7 +29,7 @@ function gridTable(text: DecideMessages, { plan, cells }: Outcome) {
       return el(
         `td.${toneOf(row[i]!)}`,
         el('b', availability),
-        ` · ${p99}`,
+        `\u00a0·\u00a0${p99.replaceAll(' ', '\u00a0')}`,
         lost && [' ', el('b.finding', `✕\u00a0${lost}`)],
       );
     }),
@@ -127,7 +127,8 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    pages: [first, second],
+    // One flow, because the grid grows with the data centres. Four of them fit two sheets.
+    pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };
 }

@@ -165,7 +165,7 @@ export function stepNotes(text: DecideMessages, { plan, cells, recommendation }:
     };
     return text.steps.calm({ level: levelName(text, level), ...figures });
   });
-  return [`${text.answers.hours} – ${hours.join('; ')}.`, ...calm].join(' ');
+  return [text.steps.hours({ hours: hours.join('; ') }), ...calm].join(' ');
 }
 
 export const subtitleOf = (

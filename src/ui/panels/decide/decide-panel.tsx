@@ -139,7 +139,9 @@ function Decide(props: {
       )}
       {!problem && warnings.length > 0 && (
         <div className="decide-warnings">
-          {rendered(bullets(warnings.map((one) => noteText(text, one))))}
+          <Scrolling label={text.answers.roundTrips}>
+            {rendered(bullets(warnings.map((one) => noteText(text, one))))}
+          </Scrolling>
         </div>
       )}
     </>

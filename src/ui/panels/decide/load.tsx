@@ -68,16 +68,16 @@ export function Load(props: {
           {status === 'failed' && <p role="alert">{says.broke}</p>}
         </div>
       )}
-      <ul className="decide-key plain-list">
+      <p className="decide-key">
         {decision.levels.map((level, i) => (
-          <li key={level}>
+          <span key={level}>
             <svg viewBox="0 0 28 6" aria-hidden="true">
               <path d="M0 3H28" {...styleOf(i)} />
             </svg>
             {levelName(text, level)}
-          </li>
+          </span>
         ))}
-      </ul>
+      </p>
       <div className="decide-columns">
         <Chart
           text={text}

@@ -14,19 +14,22 @@ import { useActions } from '../../base/context.ts';
 import { rendered } from '../../base/report.tsx';
 import { Grid } from '../grid/grid.tsx';
 
+const COLUMNS_MAX = 9;
+
 export function Results(props: {
   readonly text: DecideMessages;
   readonly says: GridMessages;
   readonly plan: GridPlan;
   readonly cells: GridState['cells'];
-  /** If not, the levels are the columns, so that four fit a phone. */
   readonly isWide: boolean;
 }) {
   const { text, says, plan, cells, isWide } = props;
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => levelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
-  const turned = <T,>(a: T, b: T): [T, T] => (isWide ? [a, b] : [b, a]);
+  // On a phone, and where the failures are many, the levels are the columns.
+  const isAcross = isWide && failures.length <= COLUMNS_MAX;
+  const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {
     const [row, column] = turned(a, b);
     return cells[row]?.[column];
@@ -40,7 +43,7 @@ export function Results(props: {
     failures,
   );
   return (
-    <>
+    <div data-long={isWide && !isAcross && levels.length <= 4 ? '' : undefined}>
       <Grid
         says={says}
         caption={text.grid.lead}
@@ -79,7 +82,7 @@ export function Results(props: {
         />
       )}
       <p className="second">{gridNotes(text, plan)}</p>
-    </>
+    </div>
   );
 }
 
