@@ -60,8 +60,16 @@ function parsed(argv: readonly string[], words: CliWords) {
       args: [...argv],
       allowPositionals: true,
       options: {
-        ...{ sites: text, data: text, levels: text, runs: text, lang: text },
-        ...{ 'all-pairs': flag, load: flag, json: flag, csv: flag, html: flag },
+        sites: text,
+        data: text,
+        levels: text,
+        runs: text,
+        lang: text,
+        'all-pairs': flag,
+        load: flag,
+        json: flag,
+        csv: flag,
+        html: flag,
         help: { ...flag, short: 'h' },
       },
     });

@@ -49,7 +49,7 @@ test('four actions lead from the playground to a report of two pages, whose figu
   const saved = readFileSync(await (await saving).path(), 'utf8');
   const [, ...argv] = (await page.locator('.printed code').textContent())!.split(' ');
   const launcher = new URL('../../src/cli/launch.mjs', import.meta.url).pathname;
-  const { stdout } = spawnSync(process.execPath, [launcher, ...argv.with(-1, '--json')], {
+  const { stdout } = spawnSync(process.execPath, [launcher, ...argv.slice(0, -1), '--json'], {
     encoding: 'utf8',
   });
   expect(saved).toBe(stdout);

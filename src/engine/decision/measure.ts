@@ -18,7 +18,7 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /** Latencies of the requests sent from `SETTLED_AT` and due before the repair; Infinity if unanswered. */
+  /** Latencies of the requests sent after things have settled and due before the repair; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest time from an unanswered request to the next one that was answered. */

@@ -1,5 +1,5 @@
 import { DEFAULT_PRICES, serviceMicrosOf } from '../../engine/internal.ts';
-import type { Language, Prices } from '../../engine/internal.ts';
+import type { GridPlan, Language, Prices } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import { exactTime } from '../../i18n/problems.ts';
@@ -37,6 +37,20 @@ function gridTable(text: DecideMessages, { plan, cells }: Outcome) {
   return table(['', ...plan.rows.map(({ level }) => levelName(text, level))], rows);
 }
 
+function priceTables(text: DecideMessages, { decision }: GridPlan) {
+  const prices = (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => {
+    const value = decision.prices[name];
+    const source = priceSource(text, name, value === DEFAULT_PRICES[name]);
+    return [
+      [text.rupees.prices[name], el('small', ` (${source})`)],
+      value < 1000 ? String(value) : count(value),
+    ];
+  });
+  return [prices.slice(0, 5), prices.slice(5)].map((some) =>
+    el('div', table([text.report.prices, ''], some)),
+  );
+}
+
 export function decisionReport(
   text: DecideMessages,
   outcome: Outcome,
@@ -49,14 +63,6 @@ export function decisionReport(
   const { headline, why, details } = verdictOf(text, outcome);
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
-  const prices = (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => {
-    const value = decision.prices[name];
-    const source = priceSource(text, name, value === DEFAULT_PRICES[name]);
-    return [
-      [text.rupees.prices[name], el('small', ` (${source})`)],
-      value < 1000 ? String(value) : count(value),
-    ];
-  });
   const first = [
     el(
       'div.lead',
@@ -90,12 +96,7 @@ export function decisionReport(
       text.rupees.title,
       table(year.head, year.rows),
       bullets(year.breakEvens),
-      el(
-        'div.columns',
-        [prices.slice(0, 5), prices.slice(5)].map((some) =>
-          el('div', table([says.prices, ''], some)),
-        ),
-      ),
+      el('div.columns', priceTables(text, plan)),
     ),
     load &&
       section(

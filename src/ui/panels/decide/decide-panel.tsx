@@ -1,10 +1,9 @@
 /** The decision view: five answers on the left; the recommendation and the grid that it rests on, on the right. */
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useMemo, useState, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { DECISION_RUNS, DEFAULT_DECISION, DEFAULT_PRICES } from '../../../engine/internal.ts';
-import { planGrid, recommend } from '../../../engine/internal.ts';
-import type { DecisionFile, GridCells, Prices } from '../../../engine/internal.ts';
+import { DECISION_RUNS, DEFAULT_PRICES } from '../../../engine/internal.ts';
+import type { DecisionFile, Prices } from '../../../engine/internal.ts';
 import { LIMITS } from '../../../engine/index.ts';
 import { loadDecide, loadGrid, loadProblems } from '../../../i18n/catalogues.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
@@ -17,11 +16,7 @@ import { decisionProblemText, noteText, stepNotes } from '../../../report/decisi
 import { basisOf, subtitleOf, verdictOf } from '../../../report/decision/text.ts';
 import type { Note, Outcome } from '../../../report/decision/text.ts';
 import { bullets, table } from '../../../report/report.ts';
-import {
-  decisionText,
-  encodeDecision,
-  resolveDecision,
-} from '../../../store/jobs/decision-draft.ts';
+import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { BREAKPOINTS } from '../../base/breakpoints.ts';
@@ -39,10 +34,8 @@ import { draft, gridRuns, loadRuns } from './jobs.ts';
 import { Load } from './load.tsx';
 import { NumberField } from './number-field.tsx';
 import { Results, Scrolling } from './results.tsx';
+import { openAddressed, useMeasured, usePausedRun } from './use-measured.ts';
 import './decide.css';
-
-/** How long typing must pause before the runs start again, in ms. */
-const TYPING_PAUSE = 400;
 
 export function DecidePanel() {
   const text = usePanelChunk(loadDecide);
@@ -65,38 +58,6 @@ function onResize(changed: () => void): () => void {
   return () => query.removeEventListener('change', changed);
 }
 
-/** Reads the decision that the address names, once. */
-function openAddressed(): void {
-  const value = new URLSearchParams(location.search).get(PAGES.decide);
-  if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
-}
-
-/** The file once typing has paused. It is kept in the address, so that a reload returns to it. */
-function useSettledFile(file: DecisionFile): DecisionFile {
-  const [settled, setSettled] = useState(file);
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      setSettled(file);
-      const address = new URL(location.href);
-      if (file === DEFAULT_DECISION || !address.searchParams.has(PAGES.decide)) return;
-      address.searchParams.set(PAGES.decide, encodeDecision(file));
-      history.replaceState(history.state, '', address);
-    }, TYPING_PAUSE);
-    return () => clearTimeout(timer);
-  }, [file]);
-  return settled;
-}
-
-/** The run behind this page cannot be seen, and would take a core. */
-function usePausedRun(): void {
-  const { app } = useShell();
-  useEffect(() => {
-    const { playing, run } = app.store.getState();
-    app.actions.play(false);
-    return () => void (playing && app.store.getState().run === run && app.actions.play(true));
-  }, [app]);
-}
-
 function Decide(props: {
   readonly text: DecideMessages;
   readonly says: GridMessages;
@@ -107,25 +68,8 @@ function Decide(props: {
   usePausedRun();
   const isWide = !useSyncExternalStore(onResize, () => matchMedia(BREAKPOINTS.narrow).matches);
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
-  const file = useSettledFile(typed);
-  const resolved = useMemo(() => resolveDecision(file), [file]);
-  const problem = unread ?? (resolved.ok ? null : resolved.problem);
-  const wanted = useMemo(
-    () => (resolved.ok && !unread ? planGrid(resolved.value.decision) : null),
-    [resolved, unread],
-  );
-  useEffect(() => {
-    if (wanted) gridRuns.measure(wanted);
-    return gridRuns.stop;
-  }, [wanted]);
-  const { plan: measured, cells, runs, done, status } = useStore(gridRuns.store);
-  const plan = problem ? null : measured;
-  const outcome = useMemo((): Outcome | null => {
-    const all = cells as GridCells;
-    return plan && runs > 0
-      ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
-      : null;
-  }, [plan, cells, runs]);
+  const { file, resolved, problem, plan, outcome } = useMeasured(typed, unread);
+  const { cells, done, status } = useStore(gridRuns.store);
   const warnings: Note[] = [
     ...(pasted?.skipped ?? []).map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
     ...(resolved.ok ? resolved.value.warnings : []),

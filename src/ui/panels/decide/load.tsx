@@ -1,5 +1,5 @@
 /** The load of each level, measured while this is shown. */
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect } from 'react';
 import { line, scaleLog } from 'd3';
 import { useStore } from 'zustand';
 import { DECISION_LIMITS, ceilingOf, serviceMicrosOf } from '../../../engine/internal.ts';
@@ -32,11 +32,10 @@ export function Load(props: {
   const { machine } = useStore(draft.store, ({ file }) => file);
   const { key, points: measured, status } = useStore(loadRuns.store);
   const wanted = loadKeyOf(decision);
-  const measure = useEffectEvent((_: string) => loadRuns.measure(decision));
   useEffect(() => {
-    measure(wanted);
+    loadRuns.measure(decision);
     return loadRuns.stop;
-  }, [wanted]);
+  }, [decision]);
   const points = key === wanted ? measured : [];
   const { head, rows } = loadLines(text, decision, points, status === 'done');
   return (

@@ -1,0 +1,69 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { DEFAULT_DECISION, planGrid, recommend } from '../../../engine/internal.ts';
+import type { DecisionFile, GridCells } from '../../../engine/internal.ts';
+import type { Outcome } from '../../../report/decision/text.ts';
+import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-draft.ts';
+import type { Draft } from '../../../store/jobs/decision-draft.ts';
+import { PAGES } from '../../../store/state/destinations.ts';
+import { useShell } from '../../base/context.ts';
+import { draft, gridRuns } from './jobs.ts';
+
+/** How long typing must pause before the runs start again, in ms. */
+const TYPING_PAUSE = 400;
+
+/** Reads the decision that the address names, once. */
+export function openAddressed(): void {
+  const value = new URLSearchParams(location.search).get(PAGES.decide);
+  if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
+}
+
+/** The file once typing has paused. It is kept in the address, so that a reload returns to it. */
+function useSettledFile(file: DecisionFile): DecisionFile {
+  const [settled, setSettled] = useState(file);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      setSettled(file);
+      const address = new URL(location.href);
+      if (file === DEFAULT_DECISION || !address.searchParams.has(PAGES.decide)) return;
+      address.searchParams.set(PAGES.decide, encodeDecision(file));
+      history.replaceState(history.state, '', address);
+    }, TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, [file]);
+  return settled;
+}
+
+/** The run behind this page cannot be seen, and would take a core. */
+export function usePausedRun(): void {
+  const { app } = useShell();
+  useEffect(() => {
+    const { playing, run } = app.store.getState();
+    app.actions.play(false);
+    return () => void (playing && app.store.getState().run === run && app.actions.play(true));
+  }, [app]);
+}
+
+/** Measures the grid of the answers while the component is mounted. */
+export function useMeasured(typed: DecisionFile, unread: Draft['problem']) {
+  const file = useSettledFile(typed);
+  const resolved = useMemo(() => resolveDecision(file), [file]);
+  const problem = unread ?? (resolved.ok ? null : resolved.problem);
+  const wanted = useMemo(
+    () => (resolved.ok && !unread ? planGrid(resolved.value.decision) : null),
+    [resolved, unread],
+  );
+  useEffect(() => {
+    if (wanted) gridRuns.measure(wanted);
+    return gridRuns.stop;
+  }, [wanted]);
+  const { plan: measured, cells, runs } = useStore(gridRuns.store);
+  const plan = problem ? null : measured;
+  const outcome = useMemo((): Outcome | null => {
+    const all = cells as GridCells;
+    return plan && runs > 0
+      ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
+      : null;
+  }, [plan, cells, runs]);
+  return { file, resolved, problem, plan, outcome };
+}
