@@ -8,7 +8,7 @@ import {
   DEFAULT_DECISION,
 } from '../engine/internal.ts';
 import { ceilingOf, gridTask, planGrid, recommend, summariseCell } from '../engine/internal.ts';
-import type { Decision, DecisionFile, DecisionLevel } from '../engine/internal.ts';
+import type { DecisionInput, DecisionFile, DecisionLevel } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/decide/en.ts';
@@ -27,13 +27,13 @@ import {
 } from '../report/decision/text.ts';
 import {
   basisOf,
-  levelName,
-  noteText,
+  decisionLevelName,
+  decisionNoteText,
   stepNotes,
   stepRows,
   verdictOf,
 } from '../report/decision/text.ts';
-import type { Outcome } from '../report/decision/text.ts';
+import type { MeasuredGrid } from '../report/decision/text.ts';
 import { htmlOf } from '../report/html.ts';
 import { isDecisionText, readDecisionFile, resolveDecision } from '../scenario-io/decision-file.ts';
 import { withTable } from '../scenario-io/decision-file.ts';
@@ -42,7 +42,7 @@ import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
 import { readRoundTripTable } from '../scenario-io/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../share/decision.ts';
 import { choice, integerOption, languageOf, optionError } from './options.ts';
-import { textOf } from './source.ts';
+import { fileText } from './source.ts';
 import { runTasks } from './tasks.ts';
 import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
@@ -93,7 +93,7 @@ function fileOf(
   warnings: DecisionNote[],
 ): Noted<DecisionFile> {
   const link = /(?:^|[?&])decide=([^&#]*)/.exec(what)?.[1];
-  const text = link === undefined ? textOf(what, words) : decodeDecision(link);
+  const text = link === undefined ? fileText(what, words) : decodeDecision(link);
   if (text === null) return failed('bad-link');
   if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
@@ -105,7 +105,11 @@ function fileOf(
   return withTable(DEFAULT_DECISION, table.value, sites ?? table.value.names);
 }
 
-async function measured(decision: Decision, runs: number, text: DecideMessages): Promise<Outcome> {
+async function measured(
+  decision: DecisionInput,
+  runs: number,
+  text: DecideMessages,
+): Promise<MeasuredGrid> {
   const plan = planGrid(decision);
   const { rows, columns } = plan;
   const tasks = rows.flatMap((row) =>
@@ -132,14 +136,14 @@ function aligned(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `  ${line(row).join('  ')}`.trimEnd()).join('\n');
 }
 
-function plainText(text: DecideMessages, outcome: Outcome, points: LoadPoints | null): string {
+function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoints | null): string {
   const { plan, cells, recommendation, runs } = outcome;
   const { headline, why, details } = verdictOf(text, outcome);
   const grid = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
     ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
   ]);
-  const levels = plan.rows.map(({ level }) => levelName(text, level));
+  const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const year = rupeeLines(text, outcome);
   const load = points && loadLines(text, plan.decision, points);
   const { safe, available, quick } = text.steps;
@@ -195,7 +199,7 @@ export async function decide(
   const file: DecisionFile = {
     ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
     ...(data !== undefined && {
-      data: choice(words, '--data', data, DECISION_DATA) as Decision['data'],
+      data: choice(words, '--data', data, DECISION_DATA) as DecisionInput['data'],
     }),
     ...(levels !== undefined && {
       levels: listOf(levels).map(
@@ -206,7 +210,7 @@ export async function decide(
   };
   const { decision, warnings: found } = valueOf(resolveDecision(file));
   const warnings = [...skipped, ...found];
-  const sentences = warnings.map((one) => forTerminal(noteText(text, one)));
+  const sentences = warnings.map((one) => forTerminal(decisionNoteText(text, one)));
   // Before the runs, which may take minutes.
   for (const one of sentences) process.stderr.write(`${words.warnings.line({ text: one })}\n`);
   const outcome = await measured(decision, runs, text);

@@ -83,7 +83,7 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
 }
 
 export function fileRun(path: string, words: CliWords): Source {
-  const text = textOf(path, words);
+  const text = fileText(path, words);
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
   throw invalidFileError(path, words, [read.problem, ...(read.others ?? [])]);
@@ -130,7 +130,7 @@ function placeIn(
   return [column === undefined ? problems.line(where) : problems.column(where)];
 }
 
-export function textOf(path: string, words: CliWords): string {
+export function fileText(path: string, words: CliWords): string {
   try {
     if (statSync(path).size <= BYTES_MAX) return decoded(readFileSync(path));
   } catch (error) {

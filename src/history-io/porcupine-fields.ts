@@ -21,7 +21,7 @@ export function normalizedFields(value: unknown): PorcupineFields {
   return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
 }
 
-export interface Place {
+export interface PorcupinePlace {
   readonly line: number;
   readonly warnings: Warnings;
 }
@@ -30,7 +30,7 @@ export function warnOfOthers(
   value: unknown,
   known: readonly string[],
   prefix: string,
-  { line, warnings }: Place,
+  { line, warnings }: PorcupinePlace,
 ): void {
   for (const name of isObject(value) ? Object.keys(value) : []) {
     if (known.includes(plainName(name))) continue;
@@ -65,7 +65,7 @@ export const isRead = ({ f }: PorcupineRequest): boolean => f === 'get' || f ===
 /** Go serializes an unused field as its zero value. */
 const isZero = (value: unknown): boolean => (value ?? '') === '' || value === 0;
 
-export function requestOf(input: unknown, place: Place): PorcupineRequest {
+export function requestOf(input: unknown, place: PorcupinePlace): PorcupineRequest {
   const { line } = place;
   const { op, key, value, version } = normalizedFields(input);
   if (op === undefined || op === null)
@@ -155,7 +155,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
 function outcomeOf(
   stated: readonly Stated[],
   reads: boolean,
-  { line, warnings }: Place,
+  { line, warnings }: PorcupinePlace,
 ): Pick<Answer, 'status' | 'ifAnswered'> {
   const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
   const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
@@ -171,7 +171,7 @@ export function answerOf(
   request: PorcupineRequest,
   output: unknown,
   operationFields: PorcupineFields,
-  place: Place,
+  place: PorcupinePlace,
 ): Answer {
   const { line, warnings } = place;
   const reads = isRead(request);

@@ -6,14 +6,14 @@ import {
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
 } from '../engine/internal.ts';
-import { cityNamed, foldedName, parseDecisionFile, sumOf } from '../engine/internal.ts';
-import type { Decision, DecisionFile } from '../engine/internal.ts';
+import { cityNamed, foldedName, parseDecisionFile, sumBy } from '../engine/internal.ts';
+import type { DecisionInput, DecisionFile } from '../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, Noted } from './decision-notes.ts';
 import { readJson } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
-import { kilometres } from './warnings.ts';
+import { greatCircleKm } from './warnings.ts';
 
 /** Milliseconds of round trip for each km between two cities: at the speed of light in glass, and as assumed. */
 const LIGHT_MS = 0.01;
@@ -25,7 +25,7 @@ const tenths = (ms: number): number => Math.round(ms * 10) / 10;
 
 function kmBetween(a: string, b: string): number | null {
   const [one, other] = [cityNamed(a), cityNamed(b)];
-  return one && other ? kilometres(one, other) : null;
+  return one && other ? greatCircleKm(one, other) : null;
 }
 
 /** Null unless both places are known. */
@@ -83,7 +83,7 @@ export function withTable(
 }
 
 function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
-  const replicas = sumOf(sites, (site) => site.replicas);
+  const replicas = sumBy(sites, (site) => site.replicas);
   const names = sites.map(({ id }) => foldedName(id));
   const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
   const n = sites.length;
@@ -94,14 +94,14 @@ function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
   if (sites.every(({ rate }) => rate === 0)) return failed('no-clients');
   if (levels.length === 0) return failed('no-levels');
   if (levels.includes('THREE') && replicas < 3) return failed('too-few-replicas');
-  if (sumOf(Object.values(hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
+  if (sumBy(Object.values(hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
   const isSquare =
     !roundTripsMs || [roundTripsMs, ...roundTripsMs].every(({ length }) => length === n);
   return isSquare ? null : failed('matrix-shape', { n });
 }
 
 export interface Resolved {
-  readonly decision: Decision;
+  readonly decision: DecisionInput;
   readonly warnings: readonly DecisionNote[];
 }
 

@@ -82,7 +82,7 @@ function tooFast(scenario: Scenario): ScenarioWarning[] {
   const siteOf = new Map(sites.map((site) => [site.id, site]));
   const warn = (a: string, b: string, path: string, latencies: Latencies): ScenarioWarning[] => {
     const [from, to] = [siteOf.get(a)!, siteOf.get(b)!];
-    const km = kilometres(from, to);
+    const km = greatCircleKm(from, to);
     const extra = from.region === to.region ? 0 : remoteExtra;
     const least = Math.round(km * MICROS_PER_KM);
     const field = latencies
@@ -264,7 +264,7 @@ const exchanged = (site: Site): Site =>
   Math.abs(site.lon) <= 90 ? { ...site, lon: site.lat, lat: site.lon } : site;
 
 /** Great-circle distance (haversine formula). */
-export function kilometres(a: Pick<Site, 'lon' | 'lat'>, b: Pick<Site, 'lon' | 'lat'>): number {
+export function greatCircleKm(a: Pick<Site, 'lon' | 'lat'>, b: Pick<Site, 'lon' | 'lat'>): number {
   const radians = (degrees: number): number => (degrees * Math.PI) / 180;
   const [north, east] = [radians(b.lat - a.lat), radians(b.lon - a.lon)];
   const level = Math.cos(radians(a.lat)) * Math.cos(radians(b.lat));

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_DECISION, cityNamed } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/decide/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
-import { decisionProblemText, noteText } from '../../src/report/decision/text.ts';
+import { decisionProblemText, decisionNoteText } from '../../src/report/decision/text.ts';
 import * as files from '../../src/scenario-io/decision-file.ts';
 import type { Noted } from '../../src/scenario-io/decision-notes.ts';
 import { readRoundTripTable } from '../../src/scenario-io/round-trip-table.ts';
@@ -20,7 +20,7 @@ function pasted(text: string, sites?: readonly string[]) {
   return {
     ...decision,
     names: decision.sites.map(({ id }) => id),
-    warnings: warnings.map((one) => noteText(en, one)),
+    warnings: warnings.map((one) => decisionNoteText(en, one)),
   };
 }
 

@@ -3,14 +3,14 @@ import { measureLoad } from '../../src/engine/decision/load.ts';
 import { measureFailures } from '../../src/engine/decision/measure.ts';
 import { builtIn, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import * as engine from '../../src/engine/internal.ts';
-import type { Decision, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
+import type { DecisionInput, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
 import { branchesOf } from '../../src/engine/reading/branches.ts';
 
-const { DEFAULT_DECISION, FAILURE_SPAN, RUN_END, gridTask, planGrid, summariseCell } = engine;
+const { DEFAULT_DECISION, FAILURE_SPAN, GRID_RUN_END, gridTask, planGrid, summariseCell } = engine;
 const PROVE = Boolean(process.env['PROVE']);
 const LONG = 300_000;
 
-const decisionWith = (change: Partial<Decision> = {}): Decision => ({
+const decisionWith = (change: Partial<DecisionInput> = {}): DecisionInput => ({
   ...DEFAULT_DECISION,
   roundTripsMs: [
     [0.5, 30, 25],
@@ -135,7 +135,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     const { run, failures } = plan.rows.find((row) => row.level === level)!;
     const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
     const simulation = createSimulation({ ...run, interventions });
-    simulation.runUntil(RUN_END);
+    simulation.runUntil(GRID_RUN_END);
     const value = (measure: 'lostWrites' | 'staleReads') =>
       engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
     const forks = simulation.measures().violations.filter(({ kind, blame }) => {
@@ -179,7 +179,7 @@ test('a link that is longer than the way round is still taken', () => {
 });
 
 test('data that merges loses nothing in a city that is cut off, where stock is sold twice', () => {
-  const lost = (data: Decision['data']) =>
+  const lost = (data: DecisionInput['data']) =>
     cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
       .lostWrites;
   expect(lost('merges')).toBe(0);

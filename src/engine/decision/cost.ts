@@ -1,8 +1,8 @@
 /** Rupees: the real request rates, times the measured outcomes of a request, times a price for each outcome. */
-import { sumOf } from './decision.ts';
-import type { Decision, DecisionLevel } from './decision.ts';
+import { sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
-import { crossingOf, hourlyOf, yearOf } from './year.ts';
+import { breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing } from './year.ts';
 
 export interface OutcomeCosts {
@@ -12,9 +12,12 @@ export interface OutcomeCosts {
 }
 
 /** What one hour of a cell's failure costs. */
-export function hourCostOf({ sites, prices, data }: Decision, cell: CellSummary): OutcomeCosts {
+export function hourCostOf(
+  { sites, prices, data }: DecisionInput,
+  cell: CellSummary,
+): OutcomeCosts {
   const anHour = (share: (site: SiteSummary) => number): number =>
-    sumOf(cell.sites, (site, i) => (site.exposed === 0 ? 0 : sites[i]!.rate * 3600 * share(site)));
+    sumBy(cell.sites, (site, i) => (site.exposed === 0 ? 0 : sites[i]!.rate * 3600 * share(site)));
   const aLostWrite = prices.writeAmount + (prices.handlingMinutes / 60) * prices.handlingHour;
   const aTimeout = data === 'money' ? (prices.latePercent / 100) * prices.latePenalty : 0;
   const aRefusal = (prices.neverReturnPercent / 100) * prices.margin;
@@ -41,7 +44,7 @@ export interface YearCost extends OutcomeCosts {
 export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
   const { decision, rows } = plan;
   const { hours, sites, prices } = decision;
-  const machines = 12 * prices.machineMonth * sumOf(sites, ({ replicas }) => replicas);
+  const machines = 12 * prices.machineMonth * sumBy(sites, ({ replicas }) => replicas);
   const hourly = (row: number, part: (costs: OutcomeCosts) => number) =>
     hourlyOf(plan, cells[row]!, (cell) => part(hourCostOf(decision, cell)));
   const own = hourly(
@@ -55,7 +58,7 @@ export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionL
         hours,
       );
     const costs = { refused: year('refused'), lost: year('lost'), late: year('late') };
-    const breakEven = crossingOf(own, hourly(row, totalOf), hours, 'off');
+    const breakEven = breakEvenOf(own, hourly(row, totalOf), hours, 'off');
     return { level, ...costs, machines, total: totalOf(costs) + machines, breakEven };
   });
 }

@@ -68,7 +68,7 @@ export interface DecisionSite {
   readonly rate: number;
 }
 
-export interface Decision {
+export interface DecisionInput {
   readonly data: (typeof DECISION_DATA)[number];
   readonly deadline: Micros;
   readonly sites: readonly DecisionSite[];
@@ -85,7 +85,7 @@ export interface Decision {
 }
 
 /** A decision as it is written. A round trip may be null (the other direction is known) or left to an estimate. */
-export interface DecisionFile extends Omit<Decision, 'roundTripsMs'> {
+export interface DecisionFile extends Omit<DecisionInput, 'roundTripsMs'> {
   readonly version: 1;
   readonly kind: 'decision';
   readonly roundTripsMs?: readonly (readonly (number | null | 'estimate')[])[];
@@ -115,14 +115,14 @@ export const DEFAULT_DECISION = {
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
 /** Availability and latency count from here, when elections and failure detection are over. */
 export const SETTLED_AT = 8 * SECOND;
-export const RUN_END = 25 * SECOND;
+export const GRID_RUN_END = 25 * SECOND;
 /** Seeds from 1 to this give a first look, and to `DECISION_RUNS` the result. */
 export const FIRST_LOOK_RUNS = 4;
 export const DECISION_RUNS = 20;
 
-export const sumOf = <T>(items: readonly T[], value: (item: T, index: number) => number): number =>
+export const sumBy = <T>(items: readonly T[], value: (item: T, index: number) => number): number =>
   items.reduce((sum, item, index) => sum + value(item, index), 0);
 
 /** The time that a machine works on one message. */
-export const serviceMicrosOf = ({ machine }: Decision): Micros =>
+export const serviceMicrosOf = ({ machine }: DecisionInput): Micros =>
   Math.ceil((machine.busyPercent * SECOND) / 100 / machine.rate);

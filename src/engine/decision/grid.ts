@@ -3,8 +3,8 @@ import { nearestRankQuantile } from '../measure/latency.ts';
 import { failuresOf, placesIn } from '../scenario/failures.ts';
 import type { FailureKind } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { DECISION_LIMITS, FAILURE_SPAN, sumOf } from './decision.ts';
-import type { Decision, DecisionLevel } from './decision.ts';
+import { DECISION_LIMITS, FAILURE_SPAN, sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
 import { gridTrafficOf, keyCountOf, leaderSiteOf, levelRun, rateOf } from './scenario.ts';
 
@@ -24,7 +24,7 @@ export interface GridRow {
 }
 
 export interface GridPlan {
-  readonly decision: Decision;
+  readonly decision: DecisionInput;
   readonly rows: readonly GridRow[];
   readonly columns: readonly GridColumn[];
   readonly leaderSite: number;
@@ -33,7 +33,7 @@ export interface GridPlan {
   readonly keys: number;
 }
 
-export function planGrid(decision: Decision): GridPlan {
+export function planGrid(decision: DecisionInput): GridPlan {
   const { sites, levels, allPairs } = decision;
   const traffic = gridTrafficOf(decision);
   const keys = decision.keys ?? keyCountOf(traffic);
@@ -106,7 +106,7 @@ export function percentilesOf(ms: readonly number[]): Percentiles {
 }
 
 const countsOf = (parts: readonly Counts[]): Counts =>
-  Object.fromEntries(COUNTS.map((name) => [name, sumOf(parts, (one) => one[name])])) as Counts;
+  Object.fromEntries(COUNTS.map((name) => [name, sumBy(parts, (one) => one[name])])) as Counts;
 
 function availabilityOf(figures: readonly SiteFigures[]): number | null {
   const all = figures.flatMap(({ readMs, writeMs }) => [...readMs, ...writeMs]);
@@ -118,7 +118,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
     const figures = runs.map((run) => run.sites[site]!);
     return {
       ...countsOf(figures),
-      requests: sumOf(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length),
+      requests: sumBy(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length),
       availability: availabilityOf(figures),
       readMs: percentilesOf(figures.flatMap(({ readMs }) => readMs)),
       writeMs: percentilesOf(figures.flatMap(({ writeMs }) => writeMs)),
@@ -132,14 +132,14 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   const counts = countsOf(sites);
   return {
     ...counts,
-    lostWrites: counts.lostWrites + sumOf(runs, ({ lostMerges }) => lostMerges),
+    lostWrites: counts.lostWrites + sumBy(runs, ({ lostMerges }) => lostMerges),
     runs: runs.length,
     sites,
     worstSite,
     availability: shares[worstSite]!,
     range: [Math.min(...byRun), Math.max(...byRun)],
     writeP99: Math.max(...sites.map(({ writeMs }) => writeMs.p99 ?? 0)),
-    messagesPerRequest: sumOf(runs, ({ messages }) => messages) / counts.exposed,
+    messagesPerRequest: sumBy(runs, ({ messages }) => messages) / counts.exposed,
     worstRun: harm.indexOf(Math.max(...harm)),
   };
 }

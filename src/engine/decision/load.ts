@@ -4,8 +4,8 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import { resolveScenario } from '../scenario/settings.ts';
-import { serviceMicrosOf, sumOf } from './decision.ts';
-import type { Decision, DecisionLevel } from './decision.ts';
+import { serviceMicrosOf, sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { percentilesOf } from './grid.ts';
 import { latencyMsOf } from './measure.ts';
 import { CLIENTS_MAX, keyCountOf, levelRun, rateOf } from './scenario.ts';
@@ -34,12 +34,12 @@ export interface LoadPoint {
 }
 
 /** Null if the rate is beyond the engine's limits. */
-function loadAt(decision: Decision, level: DecisionLevel, offered: number): LoadPoint | null {
+function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
-  const total = sumOf(sites, ({ rate }) => rate);
+  const total = sumBy(sites, ({ rate }) => rate);
   // Few clients with long gaps would send in bursts, so use all that there is room for, evenly over the replicas.
   const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
-  const spare = room - sumOf(sites, ({ replicas }) => replicas);
+  const spare = room - sumBy(sites, ({ replicas }) => replicas);
   const traffic = sites.map(({ rate, replicas }) => {
     const clients = replicas * (1 + Math.max(0, Math.floor((spare * rate) / total / replicas)));
     const gap = Math.min(60 * SECOND, (clients * SECOND * total) / (offered * rate));
@@ -84,7 +84,7 @@ export function* measureLoad({
   decision,
   level,
 }: {
-  readonly decision: Decision;
+  readonly decision: DecisionInput;
   readonly level: DecisionLevel;
 }): Generator<LoadPoint> {
   let [held, failed] = [0, Infinity];

@@ -15,7 +15,7 @@ import { createSimulation } from '../scenario/create.ts';
 import { lostIn } from '../scenario/missing.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
-import { FAILURE_SPAN, RUN_END, SETTLED_AT } from './decision.ts';
+import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
   /** Latencies of the requests sent after things have settled and due before the repair; Infinity if unanswered. */
@@ -76,7 +76,7 @@ function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationReco
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
     for (const { slot } of simulation.replicas) {
-      let [version, child] = [simulation.held(slot, key)?.id, RUN_END];
+      let [version, child] = [simulation.held(slot, key)?.id, GRID_RUN_END];
       while (version !== undefined && !surviving.has(version)) {
         surviving.add(version);
         const write = simulation.operation(version)!;
@@ -151,5 +151,6 @@ function figuresOf(simulation: Simulation, tally: Tally, sites: number): RunFigu
 export function* measureFailures({ run, sites, failures }: GridTask): Generator<RunFigures> {
   const tally = new Tally();
   const start = createSimulation(run, { measured: false, observers: () => [tally] });
-  for (const branch of branchesOf(start, failures, RUN_END)) yield figuresOf(branch, tally, sites);
+  for (const branch of branchesOf(start, failures, GRID_RUN_END))
+    yield figuresOf(branch, tally, sites);
 }

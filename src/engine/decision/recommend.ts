@@ -1,8 +1,8 @@
 /** Chooses a level in three steps: strike out the unsafe, take the most available, and on a tie the quicker. */
-import { HOURS_A_YEAR, sumOf } from './decision.ts';
-import type { Decision, DecisionLevel } from './decision.ts';
+import { HOURS_A_YEAR, sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
-import { TROUBLES, crossingOf, hourlyOf, yearOf } from './year.ts';
+import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
@@ -44,7 +44,7 @@ export interface Recommendation {
 }
 
 /** A payment or a sale reads and then writes, so it needs one order of all of a key's operations. */
-function isGuaranteed({ data, sites }: Decision, level: DecisionLevel): boolean {
+function isGuaranteed({ data, sites }: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return sites.filter(({ rate }) => rate > 0).length === 1;
   return data === 'merges' || level === 'RAFT' || level === 'SERIAL';
 }
@@ -55,15 +55,15 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const { decision, rows } = plan;
   const standings = rows.map(({ level }, i): Standing => {
     const row = cells[i]!;
-    const lostWrites = sumOf(row, (cell) => cell.lostWrites);
-    const doubledWrites = sumOf(row, (cell) => cell.doubledWrites);
+    const lostWrites = sumBy(row, (cell) => cell.lostWrites);
+    const doubledWrites = sumBy(row, (cell) => cell.doubledWrites);
     const unanswered = hourlyOf(plan, row, ({ availability }) => 1 - availability);
     const tooSlow = unanswered.none > 0.5 ? 'too-slow' : null;
     const unsafe = isGuaranteed(decision, level) ? null : 'not-guaranteed';
     return {
       level,
       struck: lostWrites + doubledWrites > 0 ? 'breaks' : (unsafe ?? tooSlow),
-      runs: sumOf(row, (cell) => cell.runs),
+      runs: sumBy(row, (cell) => cell.runs),
       lostWrites,
       doubledWrites,
       unanswered,
@@ -90,7 +90,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;
       return TROUBLES.flatMap((kind) => {
-        const crossing = crossingOf(own, theirs, decision.hours, kind);
+        const crossing = breakEvenOf(own, theirs, decision.hours, kind);
         return crossing ? [{ ...crossing, level }] : [];
       });
     })

@@ -7,8 +7,8 @@ import type { Run, Scenario, ServiceSettings, Site } from '../scenario/types.ts'
 import { LIMITS } from '../validation/limits.ts';
 import { isSerial } from '../validation/level.ts';
 import { cityNamed, foldedName } from './cities.ts';
-import { DECISION_LIMITS, RUN_END, sumOf } from './decision.ts';
-import type { Decision, DecisionLevel } from './decision.ts';
+import { DECISION_LIMITS, GRID_RUN_END, sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 
 const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
@@ -29,7 +29,7 @@ const constant = (ms: number): LatencySpec => ({
 });
 
 /** The data centres as sites, in order, with ids that a scenario accepts and that leave room for a link's. */
-function hubsOf({ sites }: Decision): Site[] {
+function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
   for (const { id: name } of sites) {
@@ -46,7 +46,7 @@ function hubsOf({ sites }: Decision): Site[] {
   return hubs;
 }
 
-function networkOf(decision: Decision) {
+function networkOf(decision: DecisionInput) {
   const { sites, roundTripsMs: trips } = decision;
   const hubs = hubsOf(decision);
   const hostsAt = hubs.map(({ id }, i) =>
@@ -93,13 +93,13 @@ function networkOf(decision: Decision) {
 }
 
 /** The index of the data centre from which Raft's mean write is shortest. */
-export function leaderSiteOf({ sites, roundTripsMs: trips }: Decision): number {
+export function leaderSiteOf({ sites, roundTripsMs: trips }: DecisionInput): number {
   const meanFrom = (leader: number): number => {
     const toReplicas = sites
       .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))
       .toSorted((a, b) => a - b);
     const majority = toReplicas[Math.floor(toReplicas.length / 2)]!;
-    return sumOf(sites, ({ rate }, i) => rate * (majority + trips[leader]![i]!));
+    return sumBy(sites, ({ rate }, i) => rate * (majority + trips[leader]![i]!));
   };
   const means = sites.map((_, i) => meanFrom(i));
   return means.indexOf(Math.min(...means));
@@ -113,12 +113,12 @@ export interface Traffic {
 }
 
 export const rateOf = (traffic: readonly Traffic[]): number =>
-  sumOf(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
+  sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
 /** A sample of the real traffic, in about the same proportions. Without a service time, outcomes do not depend on its size. */
-export function gridTrafficOf({ sites, deadline }: Decision): Traffic[] {
+export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
-  const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumOf(sites, ({ rate }) => rate));
+  const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumBy(sites, ({ rate }) => rate));
   const shortest = 1.2 * deadline;
   return sites.map(({ rate, replicas }) => {
     if (rate === 0) return { clients: 0, gap: shortest };
@@ -133,7 +133,7 @@ export const keyCountOf = (traffic: readonly Traffic[]): number =>
   Math.min(DECISION_LIMITS.keys, Math.ceil(2 * rateOf(traffic) - 0.001));
 
 function levelSettings(
-  { roundTripsMs, deadline }: Decision,
+  { roundTripsMs, deadline }: DecisionInput,
   level: DecisionLevel,
   leader: string,
 ): Omit<ServiceSettings, 'hosts' | 'initial'> {
@@ -161,7 +161,7 @@ export interface RunShape {
 }
 
 /** The run of a level with seed 1 and no failure. Its first sites are the decision's, in order. */
-export function levelRun(decision: Decision, level: DecisionLevel, shape: RunShape): Run {
+export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;
   const { hubs, hostsAt, sites, fibres } = networkOf(decision);
@@ -215,7 +215,7 @@ export function levelRun(decision: Decision, level: DecisionLevel, shape: RunSha
   const scenario: Scenario = {
     version: 1,
     name: level,
-    duration: RUN_END,
+    duration: GRID_RUN_END,
     detectionDelay: 200_000,
     sites,
     fibres,

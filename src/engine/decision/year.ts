@@ -1,7 +1,7 @@
 /** A figure for a whole year, from its rate in calm hours and under each kind of failure. It is linear in the hours. */
 import type { FailureKind } from '../scenario/failures.ts';
-import { HOURS_A_YEAR, sumOf } from './decision.ts';
-import type { Decision, TroubleKind } from './decision.ts';
+import { HOURS_A_YEAR, sumBy } from './decision.ts';
+import type { DecisionInput, TroubleKind } from './decision.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
 
 export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'];
@@ -16,16 +16,16 @@ export function hourlyOf(
 ): Hourly {
   const meanOf = (kind: FailureKind): number => {
     const cells = row.filter((_, i) => columns[i]!.kind === kind);
-    return cells.length === 0 ? meanOf('none') : sumOf(cells, figure) / cells.length;
+    return cells.length === 0 ? meanOf('none') : sumBy(cells, figure) / cells.length;
   };
   return Object.fromEntries(
     ['none' as const, ...TROUBLES].map((kind) => [kind, meanOf(kind)]),
   ) as Hourly;
 }
 
-export const yearOf = (hourly: Hourly, hours: Decision['hours']): number =>
+export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   hourly.none * HOURS_A_YEAR +
-  sumOf(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
+  sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /** The rival's yearly figure is the lower one with `more`, or else fewer, than these hours of the failure. */
 export interface Crossing {
@@ -35,14 +35,14 @@ export interface Crossing {
 }
 
 /** Null if no number of hours in a year makes the two figures equal. */
-export function crossingOf(
+export function breakEvenOf(
   own: Hourly,
   rival: Hourly,
-  hours: Decision['hours'],
+  hours: DecisionInput['hours'],
   kind: TroubleKind,
 ): Crossing | null {
   const slope = rival[kind] - rival.none - (own[kind] - own.none);
   const at = hours[kind] - (yearOf(rival, hours) - yearOf(own, hours)) / slope;
-  const room = HOURS_A_YEAR - sumOf(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
+  const room = HOURS_A_YEAR - sumBy(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
   return at > 0 && at < room ? { kind, hours: at, more: slope < 0 } : null;
 }

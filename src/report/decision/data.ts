@@ -2,13 +2,13 @@
 import { yearCostsOf } from '../../engine/internal.ts';
 import type { Percentiles } from '../../engine/internal.ts';
 import { csvOf } from '../csv.ts';
-import type { Outcome } from './text.ts';
+import type { MeasuredGrid } from './text.ts';
 
 /** Null stands for an unanswered request, since JSON has no Infinity. */
 const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
 const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p99) });
 
-export function decisionData({ plan, cells, recommendation, runs }: Outcome) {
+export function decisionData({ plan, cells, recommendation, runs }: MeasuredGrid) {
   const { decision, rows, columns, leaderSite } = plan;
   return {
     sites: decision.sites,
@@ -45,7 +45,7 @@ export function decisionData({ plan, cells, recommendation, runs }: Outcome) {
   };
 }
 
-export function decisionCsv(outcome: Outcome): string {
+export function decisionCsv(outcome: MeasuredGrid): string {
   const rows = decisionData(outcome).cells.map(({ readMs, writeMs, ...others }) => ({
     ...others,
     readP50Ms: readMs.p50,

@@ -1,14 +1,14 @@
 /** The tables that both the page and the report show. */
 import { ceilingOf, yearCostsOf } from '../../engine/internal.ts';
-import type { Decision, LoadPoint } from '../../engine/internal.ts';
+import type { DecisionInput, LoadPoint } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { el, table } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import { hoursText, latency, levelName, percent, siteName, stepRows } from './text.ts';
-import type { Outcome } from './text.ts';
+import { hoursText, latencyText, decisionLevelName, percent, siteName, stepRows } from './text.ts';
+import type { MeasuredGrid } from './text.ts';
 
-export function stepsTable(text: DecideMessages, { recommendation }: Outcome): ReportElement {
+export function stepsTable(text: DecideMessages, { recommendation }: MeasuredGrid): ReportElement {
   const { level, safe, available, quick } = text.steps;
   const { standings, chosen } = recommendation;
   const rows = stepRows(text, recommendation).map(([name, ...steps], i) => {
@@ -27,7 +27,7 @@ export function stepsTable(text: DecideMessages, { recommendation }: Outcome): R
 }
 
 /** Each level's year, and when it would be cheaper than the recommended one. */
-export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: Outcome) {
+export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
   const { rupees: says } = text;
   const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;
   const years = yearCostsOf(plan, cells, against);
@@ -36,12 +36,15 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
   return {
     head: [text.steps.level, ...parts.map((part) => says[part])],
     rows: years.map((year) => [
-      levelName(text, year.level),
+      decisionLevelName(text, year.level),
       ...parts.map((part) => rupees(year[part])),
     ]),
     breakEvens: years.flatMap(({ level, total, breakEven }, i) => {
       if (level === against) return [];
-      const names = { level: levelName(text, level), than: levelName(text, against) };
+      const names = {
+        level: decisionLevelName(text, level),
+        than: decisionLevelName(text, against),
+      };
       const sentence = breakEven
         ? says.breakEven({
             ...names,
@@ -59,7 +62,7 @@ export type LoadPoints = readonly (readonly LoadPoint[])[];
 
 export function loadLines(
   text: DecideMessages,
-  { levels, sites }: Decision,
+  { levels, sites }: DecisionInput,
   points: LoadPoints,
   isDone = true,
 ) {
@@ -68,16 +71,16 @@ export function loadLines(
     const { top, isReached } = ceilingOf(points[i] ?? []);
     if (!top)
       return [
-        levelName(text, level),
+        decisionLevelName(text, level),
         isReached ? says.none : isDone ? says.unmeasured : '…',
         '–',
         '–',
       ];
     const rate = count(top.offered);
     return [
-      levelName(text, level),
+      decisionLevelName(text, level),
       isReached ? rate : isDone ? says.atLeast({ rate }) : `${rate}…`,
-      latency(text, top.p99),
+      latencyText(text, top.p99),
       `${siteName(text, sites[top.site]!.id)} ${top.replica} (${percent(Math.round(top.busy * 100) / 100)})`,
     ];
   });

@@ -7,13 +7,20 @@ import { bullets, el, section, table } from '../report.ts';
 import type { Report } from '../report.ts';
 import { loadLines, priceSource, rupeeLines, stepsTable } from './parts.ts';
 import type { LoadPoints } from './parts.ts';
-import { basisOf, cellFigures, columnName, gridNotes, levelName, noteText } from './text.ts';
+import {
+  basisOf,
+  cellFigures,
+  columnName,
+  gridNotes,
+  decisionLevelName,
+  decisionNoteText,
+} from './text.ts';
 import { siteName, stepNotes, subtitleOf, toneOf, verdictOf } from './text.ts';
-import type { Note, Outcome } from './text.ts';
+import type { WordedNote, MeasuredGrid } from './text.ts';
 
 export interface ReportExtras {
   readonly language: Language;
-  readonly warnings: readonly Note[];
+  readonly warnings: readonly WordedNote[];
   /** The decision as the value of a link. */
   readonly encoded: string;
   /** Null unless the load was measured. */
@@ -21,7 +28,7 @@ export interface ReportExtras {
 }
 
 /** Failures are the rows here, because there may be many. */
-function gridTable(text: DecideMessages, { plan, cells }: Outcome) {
+function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
     ...cells.map((row) => {
@@ -34,7 +41,7 @@ function gridTable(text: DecideMessages, { plan, cells }: Outcome) {
       );
     }),
   ]);
-  return table(['', ...plan.rows.map(({ level }) => levelName(text, level))], rows);
+  return table(['', ...plan.rows.map(({ level }) => decisionLevelName(text, level))], rows);
 }
 
 function priceTables(text: DecideMessages, { decision }: GridPlan) {
@@ -53,7 +60,7 @@ function priceTables(text: DecideMessages, { decision }: GridPlan) {
 
 export function decisionReport(
   text: DecideMessages,
-  outcome: Outcome,
+  outcome: MeasuredGrid,
   extras: ReportExtras,
 ): Report {
   const { plan, runs } = outcome;
@@ -89,7 +96,7 @@ export function decisionReport(
       ),
       el(
         'p.note',
-        [says.roundTrips, ...extras.warnings.map((one) => noteText(text, one))].join(' '),
+        [says.roundTrips, ...extras.warnings.map((one) => decisionNoteText(text, one))].join(' '),
       ),
     ),
     section(

@@ -1,7 +1,12 @@
 /** The words and figures of a decision, shared by the page, the report and the terminal. */
 import type { Problem } from '../../engine/index.ts';
 import { DECISION_RUNS, HOURS_A_YEAR, TROUBLES } from '../../engine/internal.ts';
-import type { CellSummary, Decision, DecisionLevel, GridCells } from '../../engine/internal.ts';
+import type {
+  CellSummary,
+  DecisionInput,
+  DecisionLevel,
+  GridCells,
+} from '../../engine/internal.ts';
 import type { GridColumn, GridPlan, Recommendation } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count, shortTime } from '../../i18n/format.ts';
@@ -9,27 +14,27 @@ import { exactTime, problemText } from '../../i18n/problems.ts';
 import type { ProblemMessages } from '../../i18n/problems/en.ts';
 
 /** A measured grid, with every cell. */
-export interface Outcome {
+export interface MeasuredGrid {
   readonly plan: GridPlan;
   readonly cells: GridCells;
   readonly recommendation: Recommendation;
   readonly runs: number;
 }
 
-export interface Note {
+export interface WordedNote {
   readonly kind: keyof DecideMessages['notes'];
   readonly parameters: Problem['parameters'];
 }
 
-export const noteText = (text: DecideMessages, { kind, parameters }: Note): string =>
+export const decisionNoteText = (text: DecideMessages, { kind, parameters }: WordedNote): string =>
   text.notes[kind](parameters as never);
 
 export function decisionProblemText(
   text: DecideMessages,
   problems: ProblemMessages,
-  problem: Note | Problem,
+  problem: WordedNote | Problem,
 ): string {
-  if (!('path' in problem)) return noteText(text, problem);
+  if (!('path' in problem)) return decisionNoteText(text, problem);
   const { line } = problem.parameters;
   const where = line === undefined ? '' : `${problems.line({ line: String(line) })}: `;
   return where + problemText(problems, { ...problem, field: problem.path });
@@ -38,10 +43,14 @@ export function decisionProblemText(
 export const siteName = ({ cities }: DecideMessages, id: string): string =>
   Object.hasOwn(cities, id) ? cities[id]! : id;
 
-export const levelName = (text: DecideMessages, level: DecisionLevel): string =>
+export const decisionLevelName = (text: DecideMessages, level: DecisionLevel): string =>
   text.levels[level] ?? level;
 
-export function columnName(text: DecideMessages, { sites }: Decision, column: GridColumn): string {
+export function columnName(
+  text: DecideMessages,
+  { sites }: DecisionInput,
+  column: GridColumn,
+): string {
   const [a = '', b = ''] = column.sites.map((site) => siteName(text, sites[site]!.id));
   return text.failures[column.kind]({ a, b });
 }
@@ -50,7 +59,7 @@ export function columnName(text: DecideMessages, { sites }: Decision, column: Gr
 export const percent = (share: number | null): string =>
   share === null ? '–' : `${Math.floor(share * 1000 + 1e-6) / 10}%`;
 
-export function latency(text: DecideMessages, ms: number | null): string {
+export function latencyText(text: DecideMessages, ms: number | null): string {
   if (ms === null) return '–';
   return Number.isFinite(ms) ? shortTime(ms * 1000) : text.noAnswer;
 }
@@ -71,7 +80,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
   const isLate = cell.writeP99 === Infinity && cell.availability > 0;
   return [
     percent(cell.availability),
-    isLate ? `> ${shortTime(plan.decision.deadline)}` : latency(text, cell.writeP99),
+    isLate ? `> ${shortTime(plan.decision.deadline)}` : latencyText(text, cell.writeP99),
     cell.lostWrites > 0 ? text.grid.lost({ lost: count(cell.lostWrites) }) : '',
   ] as const;
 }
@@ -79,18 +88,21 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
 export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
   (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ n: runs });
 
-export interface Verdict {
+export interface VerdictText {
   readonly headline: string;
   readonly why: string;
   readonly details: readonly (readonly [label: string, text: string])[];
 }
 
-export function verdictOf(text: DecideMessages, { plan, recommendation }: Outcome): Verdict {
+export function verdictOf(
+  text: DecideMessages,
+  { plan, recommendation }: MeasuredGrid,
+): VerdictText {
   const { verdict: says } = text;
   const { chosen, standings, byLatency, rival, forgone, nearest } = recommendation;
   const { data, hours } = plan.decision;
   if (!chosen) {
-    const levels = nearest.map(({ level }) => levelName(text, level)).join(', ');
+    const levels = nearest.map(({ level }) => decisionLevelName(text, level)).join(', ');
     return {
       headline: says.none,
       why: says.nearest({ levels }),
@@ -98,14 +110,14 @@ export function verdictOf(text: DecideMessages, { plan, recommendation }: Outcom
     };
   }
   const figures = ({ level, downHours, writeP99 }: typeof chosen) => ({
-    level: levelName(text, level),
+    level: decisionLevelName(text, level),
     hours: hoursText(text, downHours),
-    p99: latency(text, writeP99),
+    p99: latencyText(text, writeP99),
   });
   const changes = [
     rival &&
       says.rival({
-        level: levelName(text, rival.level),
+        level: decisionLevelName(text, rival.level),
         failure: text.troubles[rival.kind],
         more: rival.more,
         hours: hoursText(text, rival.hours),
@@ -130,10 +142,10 @@ export const stepRows = (text: DecideMessages, { standings }: Recommendation): s
   standings.map(({ level, struck, runs, lostWrites, doubledWrites, downHours, writeP99 }) => {
     const found = { n: runs, lost: count(lostWrites), doubled: count(doubledWrites) };
     return [
-      levelName(text, level),
+      decisionLevelName(text, level),
       struck ? `✕ ${text.steps[struck](found)}` : `✓ ${text.steps.guaranteed(found)}`,
       hoursText(text, downHours),
-      latency(text, writeP99),
+      latencyText(text, writeP99),
     ];
   });
 
@@ -150,7 +162,10 @@ export const gridNotes = (
     .join(' ');
 
 /** The hours that weigh the failures. Calm hours are so many that one unanswered request in them counts for much. */
-export function stepNotes(text: DecideMessages, { plan, cells, recommendation }: Outcome): string {
+export function stepNotes(
+  text: DecideMessages,
+  { plan, cells, recommendation }: MeasuredGrid,
+): string {
   const hours = TROUBLES.map(
     (kind) => `${text.troubles[kind]}: ${hoursText(text, plan.decision.hours[kind])}`,
   );
@@ -163,14 +178,14 @@ export function stepNotes(text: DecideMessages, { plan, cells, recommendation }:
       of: count(requests),
       hours: hoursText(text, none * HOURS_A_YEAR),
     };
-    return text.steps.calm({ level: levelName(text, level), ...figures });
+    return text.steps.calm({ level: decisionLevelName(text, level), ...figures });
   });
   return [text.steps.hours({ hours: hours.join('; ') }), ...calm].join(' ');
 }
 
 export const subtitleOf = (
   text: DecideMessages,
-  { sites, data, deadline }: Pick<Decision, 'sites' | 'data' | 'deadline'>,
+  { sites, data, deadline }: Pick<DecisionInput, 'sites' | 'data' | 'deadline'>,
 ): string =>
   text.report.subtitle({
     sites: sites.map(({ id }) => siteName(text, id)).join(', '),

@@ -1,11 +1,11 @@
 /** Measures a decision's grid and its load on all cores. A run that was made once is not made again. */
 import { createStore } from 'zustand/vanilla';
 import { DECISION_RUNS, FIRST_LOOK_RUNS, gridTask, summariseCell } from '../../engine/internal.ts';
-import type { CellSummary, Decision, GridPlan, LoadPoint } from '../../engine/internal.ts';
+import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
 import type { RunFigures, TaskPool } from '../../engine/internal.ts';
 import { startTasks } from '../../worker/batch/client.ts';
 
-export type Status = 'running' | 'stopped' | 'done' | 'failed';
+export type RunsStatus = 'running' | 'stopped' | 'done' | 'failed';
 
 export interface GridState {
   readonly plan: GridPlan | null;
@@ -14,7 +14,7 @@ export interface GridState {
   /** The seeds that every cell shows, from 1; 0 until the first look is complete or the runs are stopped. */
   readonly runs: number;
   readonly done: number;
-  readonly status: Status;
+  readonly status: RunsStatus;
 }
 
 /** The page is told of new results at most this often, in ms. */
@@ -58,7 +58,7 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
       });
     });
 
-  const show = (status: Status, plan = store.getState().plan): void => {
+  const show = (status: RunsStatus, plan = store.getState().plan): void => {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
@@ -124,12 +124,18 @@ export interface LoadState {
   readonly key: string;
   /** By level. */
   readonly points: readonly (readonly LoadPoint[])[];
-  readonly status: Status;
+  readonly status: RunsStatus;
 }
 
 /** Hours, prices and the grid's own settings do not affect the load. */
-export const loadKeyOf = ({ data, deadline, sites, roundTripsMs, levels, machine }: Decision) =>
-  JSON.stringify([data, deadline, sites, roundTripsMs, levels, machine]);
+export const loadKeyOf = ({
+  data,
+  deadline,
+  sites,
+  roundTripsMs,
+  levels,
+  machine,
+}: DecisionInput) => JSON.stringify([data, deadline, sites, roundTripsMs, levels, machine]);
 
 export function createLoadRuns(start = startTasks) {
   const store = createStore<LoadState>(() => ({ key: '', points: [], status: 'stopped' }));
@@ -138,7 +144,7 @@ export function createLoadRuns(start = startTasks) {
     pool?.stop();
     if (store.getState().status === 'running') store.setState({ status: 'stopped' });
   };
-  const measure = (decision: Decision): void => {
+  const measure = (decision: DecisionInput): void => {
     const key = loadKeyOf(decision);
     if (store.getState().key === key && store.getState().status === 'done') return;
     pool?.stop();

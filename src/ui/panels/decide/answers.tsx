@@ -5,7 +5,7 @@ import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.
 import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../../engine/internal.ts';
 import type { DecisionFile, DecisionSite } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { levelName, siteName } from '../../../report/decision/text.ts';
+import { decisionLevelName, siteName } from '../../../report/decision/text.ts';
 import {
   TAKEN_WHOLE,
   estimatedRoundTrip,
@@ -15,7 +15,7 @@ import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { draft } from './jobs.ts';
-import { NumberField } from './number-field.tsx';
+import { DecisionField } from './number-field.tsx';
 
 interface Props {
   readonly text: DecideMessages;
@@ -49,7 +49,7 @@ export function Answers(
           </label>
         ))}
       </fieldset>
-      <NumberField
+      <DecisionField
         text={text}
         label={says.deadline}
         hint=""
@@ -138,7 +138,7 @@ function Sites({ text, file: { sites } }: Props) {
               <tr key={i}>
                 <th scope="row">{name}</th>
                 <td>
-                  <NumberField
+                  <DecisionField
                     text={text}
                     label={`${name}: ${says.replicas}`}
                     value={replicas}
@@ -148,7 +148,7 @@ function Sites({ text, file: { sites } }: Props) {
                   />
                 </td>
                 <td>
-                  <NumberField
+                  <DecisionField
                     text={text}
                     label={`${name}: ${says.rate}`}
                     value={rate}
@@ -211,7 +211,7 @@ function RoundTrips({ text, file }: Props) {
     const estimate = isLeft ? estimatedRoundTrip(sites[i]!.id, sites[j]!.id) : null;
     const assumed = i === j ? LOCAL_ROUND_TRIP_MS : estimate;
     return (
-      <NumberField
+      <DecisionField
         text={text}
         label={
           i === j ? says.within({ name: names[i]! }) : says.between({ a: names[i]!, b: names[j]! })
@@ -267,7 +267,7 @@ function More({ text, file, keys }: Props & { readonly keys: number | undefined 
               checked={file.levels.includes(level)}
               onChange={() => draft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })}
             />
-            {levelName(text, level)}
+            {decisionLevelName(text, level)}
           </label>
         ))}
       </fieldset>
@@ -281,7 +281,7 @@ function More({ text, file, keys }: Props & { readonly keys: number | undefined 
           {says.allPairs}
         </label>
       )}
-      <NumberField
+      <DecisionField
         text={text}
         label={says.keys}
         hint={text.rupees.assumed}
@@ -293,7 +293,7 @@ function More({ text, file, keys }: Props & { readonly keys: number | undefined 
       <fieldset>
         <legend>{says.hours}</legend>
         {TROUBLES.map((kind) => (
-          <NumberField
+          <DecisionField
             key={kind}
             text={text}
             label={text.troubles[kind]}

@@ -12,9 +12,9 @@ import type { ProblemMessages } from '../../../i18n/problems/en.ts';
 import { decisionCsv, decisionData } from '../../../report/decision/data.ts';
 import { priceSource, rupeeLines, stepsTable } from '../../../report/decision/parts.ts';
 import { decisionReport } from '../../../report/decision/report.ts';
-import { decisionProblemText, noteText, stepNotes } from '../../../report/decision/text.ts';
+import { decisionProblemText, decisionNoteText, stepNotes } from '../../../report/decision/text.ts';
 import { basisOf, subtitleOf, verdictOf } from '../../../report/decision/text.ts';
-import type { Note, Outcome } from '../../../report/decision/text.ts';
+import type { WordedNote, MeasuredGrid } from '../../../report/decision/text.ts';
 import { bullets, table } from '../../../report/report.ts';
 import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
@@ -31,10 +31,10 @@ import { GridProgress } from '../grid/grid.tsx';
 import { usePageAddress } from '../share/page-address.ts';
 import { Answers } from './answers.tsx';
 import { draft, gridRuns, loadRuns } from './jobs.ts';
-import { Load } from './load.tsx';
-import { NumberField } from './number-field.tsx';
-import { Results, Scrolling } from './results.tsx';
-import { openAddressed, useMeasured, usePausedRun } from './use-measured.ts';
+import { LoadSection } from './load.tsx';
+import { DecisionField } from './number-field.tsx';
+import { DecisionGrid, Scrolling } from './results.tsx';
+import { openAddressed, useDecisionGrid, usePausedRun } from './use-decision-grid.ts';
 import './decide.css';
 
 export function DecidePanel() {
@@ -68,9 +68,9 @@ function Decide(props: {
   usePausedRun();
   const isWide = !useSyncExternalStore(onResize, () => matchMedia(BREAKPOINTS.narrow).matches);
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
-  const { file, resolved, problem, plan, outcome } = useMeasured(typed, unread);
+  const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
   const { cells, done, status } = useStore(gridRuns.store);
-  const warnings: Note[] = [
+  const warnings: WordedNote[] = [
     ...(pasted?.skipped ?? []).map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
     ...(resolved.ok ? resolved.value.warnings : []),
   ];
@@ -84,7 +84,7 @@ function Decide(props: {
       {!problem && warnings.length > 0 && (
         <div className="decide-warnings">
           <Scrolling label={text.answers.roundTrips}>
-            {rendered(bullets(warnings.map((one) => noteText(text, one))))}
+            {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
           </Scrolling>
         </div>
       )}
@@ -121,7 +121,7 @@ function Decide(props: {
               onStart={() => gridRuns.measure(plan)}
             />
             {status === 'failed' && <p role="alert">{says.broke}</p>}
-            <Results {...{ text, says, plan, cells, isWide }} />
+            <DecisionGrid {...{ text, says, plan, cells, isWide }} />
             {outcome && (
               <>
                 <h3>{text.steps.title}</h3>
@@ -132,7 +132,7 @@ function Decide(props: {
               </>
             )}
             <Fold title={text.load.title}>
-              <Load text={text} says={says} decision={plan.decision} />
+              <LoadSection text={text} says={says} decision={plan.decision} />
             </Fold>
             <Fold title={text.rupees.title}>
               <Rupees text={text} outcome={outcome} prices={typed.prices} />
@@ -150,7 +150,7 @@ function Decide(props: {
 
 interface Part {
   readonly text: DecideMessages;
-  readonly outcome: Outcome | null;
+  readonly outcome: MeasuredGrid | null;
 }
 
 function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
@@ -201,7 +201,7 @@ function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
       {year && rendered(bullets(year.breakEvens))}
       <div className="decide-columns">
         {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
-          <NumberField
+          <DecisionField
             key={name}
             text={text}
             label={text.rupees.prices[name]}
@@ -252,9 +252,9 @@ function TakeAlong({ text, outcome, file }: Part & { readonly file: DecisionFile
 
 function Paper(props: {
   readonly text: DecideMessages;
-  readonly outcome: Outcome;
+  readonly outcome: MeasuredGrid;
   readonly file: DecisionFile;
-  readonly warnings: readonly Note[];
+  readonly warnings: readonly WordedNote[];
 }) {
   const { text, outcome, file, warnings } = props;
   const { language } = useShell();

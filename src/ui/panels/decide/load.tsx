@@ -3,19 +3,19 @@ import { useEffect } from 'react';
 import { line, scaleLog } from 'd3';
 import { useStore } from 'zustand';
 import { DECISION_LIMITS, ceilingOf, serviceMicrosOf } from '../../../engine/internal.ts';
-import type { Decision, LoadPoint } from '../../../engine/internal.ts';
+import type { DecisionInput, LoadPoint } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import { exactTime } from '../../../i18n/problems.ts';
 import { loadLines } from '../../../report/decision/parts.ts';
 import type { LoadPoints } from '../../../report/decision/parts.ts';
-import { levelName } from '../../../report/decision/text.ts';
+import { decisionLevelName } from '../../../report/decision/text.ts';
 import { table } from '../../../report/report.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
 import { rendered } from '../../base/report.tsx';
 import { draft, loadRuns } from './jobs.ts';
-import { NumberField } from './number-field.tsx';
+import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';
 
 const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 };
@@ -23,10 +23,10 @@ const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 }
 const DASHES = ['', '7 3', '2 3', '9 3 2 3', '13 4'];
 const styleOf = (i: number) => ({ 'data-line': i % 4, strokeDasharray: DASHES[i % DASHES.length] });
 
-export function Load(props: {
+export function LoadSection(props: {
   readonly text: DecideMessages;
   readonly says: GridMessages;
-  readonly decision: Decision;
+  readonly decision: DecisionInput;
 }) {
   const { text, says, decision } = props;
   const { machine } = useStore(draft.store, ({ file }) => file);
@@ -43,7 +43,7 @@ export function Load(props: {
       <p>{text.load.lead({ time: exactTime(serviceMicrosOf(decision)) })}</p>
       <div className="decide-columns">
         {(['rate', 'busyPercent'] as const).map((name) => (
-          <NumberField
+          <DecisionField
             key={name}
             text={text}
             label={text.load[name]}
@@ -73,7 +73,7 @@ export function Load(props: {
             <svg viewBox="0 0 28 6" aria-hidden="true">
               <path d="M0 3H28" {...styleOf(i)} />
             </svg>
-            {levelName(text, level)}
+            {decisionLevelName(text, level)}
           </span>
         ))}
       </p>

@@ -12,7 +12,7 @@ function numberIn(typed: string): number {
 }
 
 /** Reports each valid value as it is typed. Anything else is marked, and goes when the field is left. */
-export function NumberField(props: {
+export function DecisionField(props: {
   readonly text: DecideMessages;
   readonly label: string;
   /** Shown beside the label. Without it the label is only read out. */

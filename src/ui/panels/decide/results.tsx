@@ -6,8 +6,8 @@ import type { CellSummary, GridPlan, Percentiles } from '../../../engine/interna
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count, duration, rupees } from '../../../i18n/format.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { cellFigures, columnName, gridNotes, latency } from '../../../report/decision/text.ts';
-import { levelName, percent, siteName, toneOf } from '../../../report/decision/text.ts';
+import { cellFigures, columnName, gridNotes, latencyText } from '../../../report/decision/text.ts';
+import { decisionLevelName, percent, siteName, toneOf } from '../../../report/decision/text.ts';
 import { table } from '../../../report/report.ts';
 import type { GridState } from '../../../store/jobs/decision-runs.ts';
 import { useActions } from '../../base/context.ts';
@@ -16,7 +16,7 @@ import { Grid } from '../grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
 
-export function Results(props: {
+export function DecisionGrid(props: {
   readonly text: DecideMessages;
   readonly says: GridMessages;
   readonly plan: GridPlan;
@@ -25,7 +25,7 @@ export function Results(props: {
 }) {
   const { text, says, plan, cells, isWide } = props;
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
-  const levels = plan.rows.map(({ level }) => levelName(text, level));
+  const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
   // On a phone, and where the failures are many, the levels are the columns.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
@@ -110,7 +110,7 @@ function OpenedCell(props: {
     actions.play(true);
   };
   const both = ({ p50, p99 }: Percentiles): string =>
-    p50 === p99 ? latency(text, p50) : `${latency(text, p50)} / ${latency(text, p99)}`;
+    p50 === p99 ? latencyText(text, p50) : `${latencyText(text, p50)} / ${latencyText(text, p99)}`;
   const rows = cell.sites.map((site, i) => [
     siteName(text, plan.decision.sites[i]!.id),
     percent(site.availability),

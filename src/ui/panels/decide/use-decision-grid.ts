@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_DECISION, planGrid, recommend } from '../../../engine/internal.ts';
 import type { DecisionFile, GridCells } from '../../../engine/internal.ts';
-import type { Outcome } from '../../../report/decision/text.ts';
+import type { MeasuredGrid } from '../../../report/decision/text.ts';
 import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
@@ -45,7 +45,7 @@ export function usePausedRun(): void {
 }
 
 /** Measures the grid of the answers while the component is mounted. */
-export function useMeasured(typed: DecisionFile, unread: Draft['problem']) {
+export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
   const file = useSettledFile(typed);
   const resolved = useMemo(() => resolveDecision(file), [file]);
   const problem = unread ?? (resolved.ok ? null : resolved.problem);
@@ -59,7 +59,7 @@ export function useMeasured(typed: DecisionFile, unread: Draft['problem']) {
   }, [wanted]);
   const { plan: measured, cells, runs } = useStore(gridRuns.store);
   const plan = problem ? null : measured;
-  const outcome = useMemo((): Outcome | null => {
+  const outcome = useMemo((): MeasuredGrid | null => {
     const all = cells as GridCells;
     return plan && runs > 0
       ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
