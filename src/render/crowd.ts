@@ -4,7 +4,7 @@ import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
 /** Outcome of a client's last request. `none`: no reply yet. `overdrawn`: its balance is negative. */
-export type ClientOutcome = 'none' | 'answered' | 'refused' | 'unknown' | 'overdrawn';
+export type ClientOutcome = 'none' | 'answered' | 'declined' | 'refused' | 'unknown' | 'overdrawn';
 
 export interface CrowdSpots {
   readonly radius: number;
@@ -14,6 +14,8 @@ export interface CrowdSpots {
 
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
+/** Beyond this many they are smaller still on a phone, or they would spread over other cities. */
+const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;
 const RINGS = 22;
@@ -34,7 +36,8 @@ export function crowdSpots(
   taken: readonly Rect[],
 ): CrowdSpots {
   const { unit, nodes } = layout;
-  const radius = (Math.max(...counts.values()) > FEW ? 0.19 : 0.33) * unit;
+  const most = Math.max(...counts.values());
+  const radius = (most > MANY && layout.kind === 'phone' ? 0.13 : most > FEW ? 0.19 : 0.33) * unit;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const solid = [
     ...taken,
@@ -71,7 +74,7 @@ export function crowdSpots(
 
 /**
  * Returns the SVG path of a background client's symbol: a cross if its last request was refused, a triangle if the
- * outcome is unknown, otherwise a disc.
+ * outcome is unknown, a dash if it was declined, otherwise a disc.
  */
 export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
@@ -80,6 +83,7 @@ export function clientMark(outcome: ClientOutcome, at: Point, radius: number): s
   if (outcome === 'refused')
     return `M${x} ${y}m${-arm / 2} ${-arm / 2}l${arm} ${arm}m0 ${-arm}l${-arm} ${arm}`;
   if (outcome === 'overdrawn') return `M${x} ${y}m-${r} -${r}h${d}v${d}h-${d}Z`;
+  if (outcome === 'declined') return `M${x} ${y}m-${r} ${-r / 2}h${d}v${r}h-${d}Z`;
   if (outcome === 'unknown') return `M${x} ${y}m0 -${r}l${r} ${d}h-${d}Z`;
   return `M${x} ${y}m-${r} 0a${r} ${r} 0 1 0 ${d} 0a${r} ${r} 0 1 0 -${d} 0`;
 }

@@ -32,6 +32,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   ],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],
+  'big-billion-days': ['new-id-room-first', 'remedies-room-first'],
   flipkart: ['sale', 'sale-stock-ap', 'crash', 'catalogue', 'cart-cart-lww'],
   microservices: ['kitchen-off-dual-write', 'pay-off', 'slow-points-no-key'],
   'cassandra-india': [

@@ -183,6 +183,43 @@ test('the map draws a host’s request queue and labels it with the measured len
   expect(queue.querySelectorAll('.map-queue-box')).toHaveLength(8);
 });
 
+describe('an overload', () => {
+  const rush = (strategy: string, until: number) =>
+    appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
+  const room = () => screen.queryByRole('region', { name: 'Waiting room' });
+
+  test('shows how many requests a full queue has refused, and who retries', async () => {
+    const at = rush('plain', 6.5e6);
+    await show(at);
+    const { rejections, retrying } = at.simulation.congestion;
+    expect(rejections[0]!.count).toBeGreaterThan(50);
+    const tag = await screen.findByText(`${rejections[0]!.count} refused`, {}, SOON);
+    expect(tag.closest('.map-tag')).toHaveAttribute('data-tone', 'bad');
+    expect(screen.getByText(`queue ${at.simulation.queues[0]}`)).toBeInTheDocument();
+    const crosses = [...document.querySelectorAll('.map-clients')].map((one) =>
+      Number(/(\d+) refused/.exec(one.ariaLabel ?? one.getAttribute('aria-label')!)?.[1] ?? 0),
+    );
+    expect(crosses.reduce((a, b) => a + b)).toBe(retrying.length);
+    expect(room()).toBeNull();
+  });
+
+  test('shows how many wait in the waiting room, and its rate', async () => {
+    const at = rush('room', 6.5e6);
+    await show(at);
+    const { waiting } = at.simulation.congestion;
+    expect(waiting).toBeGreaterThan(100);
+    await screen.findByText(`${waiting} waiting`, {}, SOON);
+    expect(room()).toHaveTextContent('lets in 25/s');
+    expect(screen.queryByText(/\d refused$/)).toBeNull();
+  });
+
+  test('adds up shards, and shows none as missing the others’ writes', async () => {
+    await show(rush('split', 15e6));
+    await screen.findByText(/^60( − 1[25]){4} = /, {}, SOON);
+    expect(screen.queryByText(/missing$/)).toBeNull();
+  });
+});
+
 test.each([
   [
     { settings: [crowd(12)] },

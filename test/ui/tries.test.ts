@@ -64,8 +64,10 @@ it('shows, of a crowd’s wallets, one that two cities overdraw together', () =>
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // The browser test of systems plays every demo each day; under `npm test` this plays only the first.
-  it.each((system.tries ?? []).slice(0, process.env['PROVE'] ? undefined : 1))(
+  // The browser test of systems plays every demo each day; under `npm test` this plays only the one that ends first.
+  const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
+  const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
+  it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
     'the demo $id shows each of its captions and then a closing text',
     async (one) => {
       const { captions, run, playhead, playing, parked } = play(system, one);

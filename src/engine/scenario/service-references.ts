@@ -19,10 +19,10 @@ import type { KeySettings, Scenario } from './types.ts';
 /** The units allowed for each data type. Other types have no unit. */
 const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
   board: ['minutes', 'platform'],
-  counter: ['likes', 'seats'],
+  counter: ['likes', 'seats', 'pieces'],
   shares: ['likes', 'seats'],
   account: ['count'],
-  ledger: ['count'],
+  ledger: ['count', 'seats'],
 };
 
 const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);

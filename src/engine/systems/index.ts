@@ -1,8 +1,10 @@
 import { ADAPTIVE } from './adaptive/index.ts';
+import { BIG_BILLION_DAYS } from './big-billion-days/index.ts';
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
 import { FLIPKART } from './flipkart/index.ts';
 import { LEDGERS } from './ledgers/index.ts';
+import { IRCTC } from './irctc/index.ts';
 import { MERGING } from './merging/index.ts';
 import { MICROSERVICES } from './microservices/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
@@ -28,6 +30,8 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   MICROSERVICES,
   ADAPTIVE,
   LEDGERS,
+  IRCTC,
+  BIG_BILLION_DAYS,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -110,6 +110,9 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsEn>> = {
   seats: other(of('seat', 'seats'), ['booking', 'bookings', 'stock', 'Book'], {
     pay: ['book', 'books', 'booked'],
   }),
+  pieces: other(of('piece', 'pieces'), ['order', 'orders', 'stock', 'Buy'], {
+    pay: ['buy', 'buys', 'bought'],
+  }),
   count: other(count, ['write', 'writes', 'counter', 'Count']),
   list: other(of('item', 'items'), ['write', 'writes', 'list', 'Add']),
   text: other(of('letter', 'letters'), ['write', 'writes', 'text', 'Write']),

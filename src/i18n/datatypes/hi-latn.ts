@@ -61,6 +61,7 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
   board: announced(count),
   likes: other(of('like'), ['like', 'counter', 'count']),
   seats: other(of('seat'), ['ticket', 'stock', 'stock']),
+  pieces: other(of('piece'), ['order', 'stock', 'stock']),
   count: other(count, ['write', 'counter', 'count']),
   list: other((n) => plural(n, 'cheez', 'cheezein'), ['write', 'list', 'haal']),
   text: other((n) => plural(n, 'letter'), ['write', 'page', 'haal']),

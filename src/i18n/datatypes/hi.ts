@@ -90,6 +90,7 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
     ['टिकट', 'स्टॉक', 'स्टॉक'],
     (n) => plural(n, 'सीट', 'सीटों'),
   ),
+  pieces: other((n) => `${count(n)} पीस`, ['ऑर्डर', 'स्टॉक', 'स्टॉक']),
   count: other(count, ['write', 'काउंटर', 'काउंट']),
   list: other(
     (n) => plural(n, 'चीज़', 'चीज़ें'),

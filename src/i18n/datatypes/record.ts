@@ -5,7 +5,16 @@
 
 /** The kind of value that a key stores: what its number counts, or its data type. */
 export type ValueKind =
-  'rupees' | 'minutes' | 'platform' | 'likes' | 'seats' | 'count' | 'board' | 'list' | 'text';
+  | 'rupees'
+  | 'minutes'
+  | 'platform'
+  | 'likes'
+  | 'seats'
+  | 'pieces'
+  | 'count'
+  | 'board'
+  | 'list'
+  | 'text';
 
 /** One value for each kind of change that a client can request. */
 export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;

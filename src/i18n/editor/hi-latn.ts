@@ -10,6 +10,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
   platform: 'Platform',
   likes: 'Likes',
   seats: 'Seats',
+  pieces: 'Pieces',
   count: 'Number',
   board: 'Number',
   list: 'Cheezein',

@@ -9,6 +9,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
   platform: 'प्लेटफ़ॉर्म',
   likes: 'लाइक',
   seats: 'सीटें',
+  pieces: 'पीस',
   count: 'नंबर',
   board: 'नंबर',
   list: 'चीज़ें',

@@ -88,6 +88,7 @@ export const en = {
       `${areWallets ? plural(n, 'wallet', 'wallets') : count(n)} below zero`,
     lacks: (amount: string) => `${amount} missing`,
     queue: (n: number) => `queue ${count(n)}`,
+    refused: (n: number) => `${count(n)} refused`,
     notDebited: (amount: number) => `${rupees(amount)} not debited`,
     confirmed: 'Confirmed writes',
     overdue: (n: number) => `${plural(n, 'call', 'calls')} unanswered`,
@@ -99,6 +100,12 @@ export const en = {
     checks: 'status checks/s',
     pending: 'Pending',
     load: 'Load',
+  },
+  room: {
+    name: 'Waiting room',
+    waiting: (n: string) => `${n} waiting`,
+    rate: (n: string) => `lets in ${n}/s`,
+    scale: (n: string) => `1 figure = ${n}`,
   },
   panel: {
     title: 'Where the money is',

@@ -87,6 +87,7 @@ export const hiLatn: FlowMessages = {
     keysBelowZero: (n, areWallets) => `${count(n)}${areWallets ? ' wallet' : ''} minus mein`,
     lacks: (amount) => `${amount} ki khabar nahi`,
     queue: (n) => `queue ${count(n)}`,
+    refused: (n) => `${count(n)} ko mana`,
     notDebited: (amount) => `${rupees(amount)} kate nahi`,
     confirmed: 'Confirmed writes',
     overdue: (n) => `${count(n)} call bina jawab`,
@@ -98,6 +99,12 @@ export const hiLatn: FlowMessages = {
     checks: 'status checks/s',
     pending: 'Pending',
     load: 'Load',
+  },
+  room: {
+    name: 'Waiting room',
+    waiting: (n) => `${n} line mein`,
+    rate: (n) => `${n}/s andar`,
+    scale: (n) => `1 figure = ${n}`,
   },
   panel: {
     title: 'Paisa kahan hai',

@@ -87,6 +87,7 @@ export const hi: FlowMessages = {
     keysBelowZero: (n, areWallets) => `${count(n)}${areWallets ? ' वॉलेट' : ''} माइनस में`,
     lacks: (amount) => `${amount} की ख़बर नहीं`,
     queue: (n) => `queue ${count(n)}`,
+    refused: (n) => `${count(n)} को मना`,
     notDebited: (amount) => `${rupees(amount)} कटे नहीं`,
     confirmed: 'कन्फ़र्म writes',
     overdue: (n) => `${count(n)} कॉल बिना जवाब`,
@@ -98,6 +99,12 @@ export const hi: FlowMessages = {
     checks: 'status checks/s',
     pending: 'पेंडिंग',
     load: 'लोड',
+  },
+  room: {
+    name: 'वेटिंग रूम',
+    waiting: (n) => `${n} क़तार में`,
+    rate: (n) => `${n}/s अंदर`,
+    scale: (n) => `1 निशान = ${n}`,
   },
   panel: {
     title: 'पैसा कहाँ है',

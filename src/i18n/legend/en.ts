@@ -30,6 +30,7 @@ export const en = {
     checks: 'A status check of the last second',
     person: 'A person whose phone you use',
     answered: 'Background client: last request answered',
+    declined: 'Answered with a no, such as sold out',
     refused: 'Last request refused',
     unknown: 'Last request timed out: outcome unknown',
     none: 'No answer yet',

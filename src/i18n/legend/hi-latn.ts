@@ -32,6 +32,7 @@ export const hiLatn: LegendMessages = {
     checks: 'Pichhle second ka ek status check',
     person: 'Phone ke maalik',
     answered: 'Background client: pichhli request ka jawab mila',
+    declined: 'Jawab “nahi” mila, jaise sold out',
     refused: 'Pichhli request mana ho gayi',
     unknown: 'Pichhli request time out hui: nateeja pata nahi',
     none: 'Abhi tak koi jawab nahi',

@@ -32,6 +32,7 @@ export const hi: LegendMessages = {
     checks: 'पिछले सेकंड का एक status check',
     person: 'फ़ोन के मालिक',
     answered: 'बैकग्राउंड client: पिछली request का जवाब मिला',
+    declined: 'जवाब “नहीं” मिला, जैसे सब बिक गया',
     refused: 'पिछली request मना हो गई',
     unknown: 'पिछली request timeout हुई: नतीजा पता नहीं',
     none: 'अभी तक कोई जवाब नहीं',

@@ -1,4 +1,5 @@
 export {
+  shardsOf,
   CHANGES,
   isAbout,
   valueKindOfKey,

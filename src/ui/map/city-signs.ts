@@ -50,13 +50,15 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const [lamp = 'running'] = lamps;
   // For services other than the displayed one, show one replica's value and ignore lag: their replicas share a
   // site and differ for only a millisecond.
+  const own = copies.filter(({ isOtherService }) => !isOtherService);
+  const speaking = own.length > 0 ? own : copies;
   const { value, note, isNegative, cutOff } =
-    copies.find((replica) => replica.lamp !== 'crashed') ?? copies[0]!;
+    speaking.find((replica) => replica.lamp !== 'crashed') ?? speaking[0]!;
   const { status, isRival } =
     copies.find(({ leader }) => leader) ??
     copies.find((replica) => replica.status && replica.lamp !== 'crashed') ??
     copies[0]!;
-  const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);
+  const shown = own.length > 0 ? valueOf(words, own) : { value };
   return {
     host: place,
     name,

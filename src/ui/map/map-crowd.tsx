@@ -10,6 +10,7 @@ import './map-crowd.css';
 
 const CLIENT_MARK_OUTCOMES: readonly ClientOutcome[] = [
   'answered',
+  'declined',
   'refused',
   'unknown',
   'overdrawn',

@@ -1,6 +1,6 @@
 /**
  * Lazy-loads the formatter and texts for runs with multi-step transactions (`Flow`), values that sum their writes,
- * or several services.
+ * several services or queues.
  */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
@@ -16,9 +16,12 @@ export async function loadFlows(language: Language) {
   return { format, says };
 }
 
-function isWanted({ scenario }: State): boolean {
+function isWanted({ scenario, slice }: State): boolean {
   const { isFlow, addsUp } = focusOf(scenario);
-  return isFlow || addsUp || Object.keys(scenario.services).length > 1;
+  const hasQueues =
+    slice.congestion !== undefined ||
+    Object.values(scenario.services).some(({ serviceMicros }) => serviceMicros);
+  return isFlow || addsUp || hasQueues || Object.keys(scenario.services).length > 1;
 }
 
 const NO_TEXT = {};

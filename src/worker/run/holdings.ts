@@ -6,7 +6,7 @@ import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
-import { isFlow, valueKindOfKey } from '../shared/focus.ts';
+import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
 /** Returns the key in view if the service has it, or else that of the first client that it has, or its first key. */
@@ -96,7 +96,8 @@ export function holdingsOf(
     ...serviceSignsOf(simulation, looked, flows),
     ...(looked.addsUp && {
       contributions: contributionsOf(simulation.scenario, looked.key, asked),
-      lacking: lackingOf(simulation, looked, asked),
+      // A shard lacks nothing for not having the other shards' writes.
+      lacking: shardsOf(simulation.scenario).length > 0 ? {} : lackingOf(simulation, looked, asked),
       belowZero: belowZeroOf(simulation, looked),
     }),
   };

@@ -3,11 +3,21 @@
  * trace hash.
  */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
+import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
 import { sliceKey, takeSlice } from './slice.ts';
 
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
+
+/** Operations for each millisecond between two summaries. */
+const OPERATIONS_PER_MS = 60;
+
+/** A summary of part of a run is counted from the whole history, so a long one is taken less often. */
+function intervalFor({ operations }: Simulation, scenario: Scenario): number {
+  const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
+  return wanted > SLICE_EVERY_MS && measuredPart(scenario) ? wanted : SLICE_EVERY_MS;
+}
 
 export class SliceThrottle {
   private key = '';
@@ -30,7 +40,7 @@ export class SliceThrottle {
     const { checkedAt, checkedMs, sentMs, key, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
-    if (checkedAt === now || wallMs - checkedMs < SLICE_EVERY_MS) return null;
+    if (checkedAt === now || wallMs - checkedMs < intervalFor(shown, scenario)) return null;
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;

@@ -12,6 +12,7 @@ import type {
 import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from '../shared/groups.ts';
 import { blockTreeOf } from './block-tree.ts';
+import { congestionOf } from './congestion.ts';
 import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
@@ -244,6 +245,7 @@ export function takeSlice(
     ...(focus.settings.policy && {
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
     }),
+    ...congestionOf(simulation),
     switched: mode === mainService(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = phoneKeyOf(scenario, focus, client);

@@ -49,6 +49,7 @@ export interface Focus {
 export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | null>> = {
   rupees: 'pay',
   seats: 'pay',
+  pieces: 'pay',
   likes: 'add',
   count: 'add',
   minutes: 'set',
@@ -176,6 +177,20 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
+/** The other services that hold a part of the value in view under the same key, and that clients ask for it. */
+export function shardsOf(scenario: Scenario): ServiceSettings[] {
+  const focus = focusOf(scenario);
+  return Object.entries(scenario.services).flatMap(([id, settings]) => {
+    const isShard =
+      id !== focus.service &&
+      isAsked(focus, id, focus.key) &&
+      Object.hasOwn(settings.initial, focus.key) &&
+      !isFlow(settings, focus.key) &&
+      scenario.clients.some(({ service }) => service === id);
+    return isShard ? [settings] : [];
+  });
+}
+
 /**
  * Returns the key that an interactive client uses: its own if that holds the kind of value being viewed, else the
  * viewed key. Null for background clients and clients of other services.
@@ -194,11 +209,15 @@ export function isAbout(focus: Focus) {
     isAsked(focus, one.service, one.op.key) && has(one.op.key);
 }
 
-export const partOf = ({ service, settings, kept: valueKind, hasFrontServices }: Focus) => ({
-  service,
-  hasFrontServices,
-  has: (key: Key): boolean => valueKindOfKey(settings, key) === valueKind,
-});
+export function partOf({ service, settings, kept: valueKind, hasFrontServices }: Focus) {
+  // Cached, because it is asked for every operation of a history.
+  const known = new Map<Key, boolean>();
+  const has = (key: Key): boolean => {
+    if (!known.has(key)) known.set(key, valueKindOfKey(settings, key) === valueKind);
+    return known.get(key)!;
+  };
+  return { service, hasFrontServices, has };
+}
 
 /** Returns the filter for the keys that the page measures, or undefined for all keys. */
 export function measuredPart(scenario: Scenario): ReturnType<typeof partOf> | undefined {

@@ -13,7 +13,7 @@ import type {
   Side,
   Simulation,
 } from '../../engine/index.ts';
-import { focusOf } from './focus.ts';
+import { shardsOf, focusOf } from './focus.ts';
 import type { Focus } from './focus.ts';
 import type { Group } from './slice-types.ts';
 
@@ -272,8 +272,9 @@ export function groupsOf(
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Do not say what each side can do if there is no partition, or if an injected bug could make that false.
-  const silent = sides.length === 1 || enabledBugs(scenario).length > 0;
+  // Do not say what each side can do if there is no partition, or if an injected bug or another shard could make
+  // that false.
+  const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));
   const paying = sides.filter((side) => powers.get(side)?.some(canPay));

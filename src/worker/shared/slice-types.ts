@@ -17,6 +17,7 @@ import type {
   Run,
   SecondSummary,
   SessionStatus,
+  Simulation,
   Verdict,
 } from '../../engine/index.ts';
 import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/internal.ts';
@@ -139,6 +140,15 @@ export interface RunSummary extends Holdings {
   readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
+  /** The waiting room, the clients that retry, and the hosts whose full queues have refused requests. */
+  readonly congestion?: Omit<Simulation['congestion'], 'rejections'> & {
+    /** `isRecent`: the host refused one in the last second. */
+    readonly refused: readonly {
+      readonly host: string;
+      readonly count: number;
+      readonly isRecent: boolean;
+    }[];
+  };
   /** The current mode if it was switched mid-run, otherwise null. */
   readonly switched: Mode | null;
   readonly phones: readonly Phone[];

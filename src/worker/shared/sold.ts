@@ -14,7 +14,7 @@ export function soldOf(
   history: () => readonly OperationRecord[],
 ): StockSales | null {
   const { kept: valueKind, merges, service, key, settings } = focusOf(scenario);
-  if (valueKind !== 'seats' || !merges) return null;
+  if ((valueKind !== 'seats' && valueKind !== 'pieces') || !merges) return null;
   const moved = { pay: 0, add: 0 };
   for (const { op, outcome, service: asked } of history()) {
     if (outcome !== 'ok' || asked !== service || op.key !== key) continue;

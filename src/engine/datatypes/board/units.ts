@@ -1,2 +1,2 @@
-export const VALUE_UNITS = ['minutes', 'platform', 'likes', 'seats', 'count'] as const;
+export const VALUE_UNITS = ['minutes', 'platform', 'likes', 'seats', 'count', 'pieces'] as const;
 export type ValueUnit = (typeof VALUE_UNITS)[number];

@@ -42,6 +42,12 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
     which: 'How many seats',
     let: 'book a seat',
   },
+  pieces: {
+    sign: (n) => plural(n, 'piece', 'pieces'),
+    button: (n) => `Buy ${count(n)}`,
+    which: 'How many pieces',
+    let: 'buy one',
+  },
   count: { sign: count, button: (n) => `Add ${count(n)}`, which: 'How many', let: 'add one' },
   list: {
     sign: (n) => (n === 0 ? 'empty' : valueNouns.list.sum(n)),

@@ -39,6 +39,12 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
     which: 'Kitni seats',
     let: 'kisi ki seat book kijiye',
   },
+  pieces: {
+    sign: (n) => plural(n, 'piece'),
+    button: (n) => `Buy ${count(n)}`,
+    which: 'Kitne pieces',
+    let: 'kisi ke phone se order kijiye',
+  },
   count: {
     sign: count,
     button: (n) => `Add ${count(n)}`,

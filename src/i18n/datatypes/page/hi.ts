@@ -39,6 +39,12 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
     which: 'कितनी सीटें',
     let: 'किसी की सीट बुक कीजिए',
   },
+  pieces: {
+    sign: (n) => `${count(n)} पीस`,
+    button: (n) => `${count(n)} ख़रीदें`,
+    which: 'कितने पीस',
+    let: 'किसी के फ़ोन से ऑर्डर कीजिए',
+  },
   count: {
     sign: count,
     button: (n) => `${count(n)} जोड़िए`,

@@ -2,7 +2,8 @@
  * Small badges beside the replicas' value labels on the map: a host's share of a sum, overdrafts, overdue calls,
  * circuit breakers and money in flight.
  */
-import { focusOf } from '../../../store/run/focus.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import { count, rupees } from '../../../i18n/format.ts';
@@ -28,7 +29,10 @@ export function sumText(
   { contributions = {} }: RunSummary,
 ): string | null {
   const { settings, key, kept } = focusOf(scenario);
-  const first = settings.initial[key] ?? 0;
+  const first = [settings, ...shardsOf(scenario)].reduce(
+    (all, one) => all + (one.initial[key] ?? 0),
+    0,
+  );
   const parts = Object.values(contributions);
   if (parts.length === 0) return null;
   const format = kept === 'rupees' ? rupees : count;
@@ -69,10 +73,48 @@ function linkTags(
   });
 }
 
-function queueTags({ says, scenario }: FlowWords, { meters }: RunSummary): DataTag[] {
-  return scenario.hosts.flatMap(({ id }, index) => {
-    const length = meters.queues[index] ?? 0;
-    return length >= LONG_QUEUE ? [tag(`queue ${id}`, id, 'bad', says.map.queue(length))] : [];
+/** True if a small map has no room to draw queues as boxes: it has flows, or several hosts behind one label. */
+export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
+  focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
+
+function queueTags(
+  { says, scenario }: FlowWords,
+  { meters }: RunSummary,
+  signs: readonly SignModel[],
+): DataTag[] {
+  return signs.flatMap((sign) => {
+    const length = queueAt(sign, scenario, meters.queues);
+    return length >= LONG_QUEUE
+      ? [tag(`queue ${sign.host}`, sign.host, 'bad', says.map.queue(length))]
+      : [];
+  });
+}
+
+/** The longest queue behind a label. */
+export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly number[]): number =>
+  Math.max(
+    ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
+  );
+
+/** The hosts whose queues a label stands for: those of the service in view, if it has any. */
+function hostsBehind(sign: SignModel): readonly SignModel[] {
+  const all = sign.copies ?? [sign];
+  const own = all.filter(({ isOtherService }) => !isOtherService);
+  return own.length > 0 ? own : all;
+}
+
+/** The requests that full queues have refused so far; red while they still do. */
+function refusalTags(
+  { says }: FlowWords,
+  { congestion }: RunSummary,
+  signs: readonly SignModel[],
+): DataTag[] {
+  return signs.flatMap((sign) => {
+    const hosts = hostsBehind(sign).map(({ host }) => host);
+    const refused = congestion?.refused.filter(({ host }) => hosts.includes(host)) ?? [];
+    const total = refused.reduce((sum, one) => sum + one.count, 0);
+    const tone = refused.some(({ isRecent }) => isRecent) ? 'bad' : 'plain';
+    return total > 0 ? [tag(`refused ${sign.host}`, sign.host, tone, says.map.refused(total))] : [];
   });
 }
 
@@ -107,18 +149,20 @@ function sumTags(
   slice: RunSummary,
   isSmall: boolean,
 ): DataTag[] {
-  const { kept, key, isBehindFlows } = focusOf(scenario);
+  const { kept, key, settings, isBehindFlows } = focusOf(scenario);
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    ...Object.entries(contributions).map(([host, amount]) =>
-      tag(
-        `part ${host}`,
-        host,
-        'plain',
-        map.here(signed(amount, isMoney)),
-        signed(amount, isMoney),
-      ),
+    // A small map needs the room for queues, and the sum has these terms too.
+    ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
+      ([host, amount]) =>
+        tag(
+          `part ${host}`,
+          host,
+          'plain',
+          map.here(signed(amount, isMoney)),
+          signed(amount, isMoney),
+        ),
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
@@ -150,7 +194,8 @@ export function dataTags(
   signs: readonly SignModel[],
   isSmall: boolean,
 ): DataTag[] {
-  const queues = isSmall && focusOf(speech.scenario).isFlow ? queueTags(speech, slice) : [];
+  const queues =
+    isSmall && isCrowded(speech.scenario, signs) ? queueTags(speech, slice, signs) : [];
   const [first, second, ...others] = linkTags(speech, slice);
   return [
     ...signs.map(({ host, cutOff }) =>
@@ -159,6 +204,7 @@ export function dataTags(
     first,
     second,
     ...queues,
+    ...refusalTags(speech, slice, signs),
     ...moneyTags(speech, slice, isSmall),
     ...others,
     ...sumTags(speech, slice, isSmall),

@@ -63,7 +63,17 @@ export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], re
     ],
     [
       'clients',
-      ['person', 'answered', 'refused', 'unknown', 'overdrawn', 'none', 'requests', 'checks'],
+      [
+        'person',
+        'answered',
+        'declined',
+        'refused',
+        'unknown',
+        'overdrawn',
+        'none',
+        'requests',
+        'checks',
+      ],
     ],
     ['network', ['sides', ...CABLES]],
     ['messages', MESSAGES],
@@ -244,6 +254,7 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'answered':
     case 'refused':
     case 'unknown':
+    case 'declined':
     case 'overdrawn':
     case 'none':
       return <ClientMarks spots={[MIDDLE]} outcomes={[mark]} radius={6} />;

@@ -31,13 +31,18 @@ const loadHighlight = async () => (await import('../../map/look-here.tsx')).high
 const loadTraffic = () => import('./traffic.tsx');
 
 const loadPolicyChart = () => import('../../panels/policy/policy-chart.tsx');
+const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
 const hasTraffic = ({ scenario, slice }: State): boolean =>
   (slice.flows ?? slice.policyChanges ?? slice.blockTree ?? slice.contributions) !== undefined ||
+  slice.congestion !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
+
+const hasWaitingRoom = ({ slice: { congestion } }: State): boolean =>
+  congestion !== undefined && congestion.rate + congestion.waiting > 0;
 
 const WIDE_VIEWPORT = { width: 704, height: 624 };
 
@@ -79,6 +84,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
+  const isRoomOpen = useApp(hasWaitingRoom);
+  const waiting = useLazy(isRoomOpen ? loadWaitingRoom : null);
   const atlas = useAtlas(state.scenario);
   const hold = (drawing: boolean): void => {
     screen.setState({ drawing });
@@ -144,6 +151,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
+      {isRoomOpen && waiting && <waiting.WaitingRoomBox />}
       {state.openingStep === null && <SignsNote short={phone || room} />}
       {state.openingStep === null && <LegendButton />}
     </div>

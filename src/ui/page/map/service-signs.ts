@@ -3,7 +3,7 @@
  * service shows its own key, and an account shows its owner.
  */
 import type { Scenario } from '../../../engine/index.ts';
-import { focusOf } from '../../../store/run/focus.ts';
+import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { connectedComponents } from '../../../render/groups.ts';
 import type { ChipModel, SignModel } from '../../../render/map-model.ts';
@@ -94,6 +94,8 @@ export function serviceChips(
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
+  // The labels would count the replicas of one shard only.
+  if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
     // Label the partition's sides only if the payment service's own replicas are split.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));

@@ -22,7 +22,7 @@ import { ownerOf } from '../../text/flow-text.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
 import { useBlocks } from './use-blocks.ts';
-import { dataTags, sumText } from './data-tags.ts';
+import { dataTags, isCrowded, queueAt, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
 import { policyTags } from './policy-tags.ts';
@@ -39,6 +39,7 @@ const lastEnded = new RunningCount<LastEnded>();
 
 function outcomeOf(last: OperationRecord | undefined): ClientOutcome {
   if (!last) return 'none';
+  if (last.outcome === 'declined') return 'declined';
   if (isServed(last)) return 'answered';
   return last.outcome === 'failed' ? 'refused' : 'unknown';
 }
@@ -64,13 +65,10 @@ const QUEUE_FROM = 2;
 
 /** Queue length per value label. Once a queue has formed it stays on the map, to avoid flicker. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
-  const hosts = useApp(({ scenario }) => scenario.hosts);
+  const scenario = useApp((state) => state.scenario);
+  const { hosts } = scenario;
   const queues = useApp(({ slice }) => slice.meters.queues);
-  const lengthAt = ({ host }: SignModel): number =>
-    queues[hosts.findIndex(({ id }) => id === host)] ?? 0;
-  const lengths = new Map(
-    signs.map((sign) => [sign.host, Math.max(...(sign.copies ?? [sign]).map(lengthAt))]),
-  );
+  const lengths = new Map(signs.map((sign) => [sign.host, queueAt(sign, scenario, queues)]));
   const [formed, setFormed] = useState({ hosts, at: [] as readonly string[] });
   const before = formed.hosts === hosts ? formed.at : [];
   const now = [...lengths].filter(
@@ -145,7 +143,7 @@ function usePlaces(
       plates.push(spot.rect);
       return spot.rect;
     };
-    const size = queueSize(layout, focusOf(scenario).isFlow ? 'queue 00' : '000');
+    const size = queueSize(layout, layout.kind === 'phone' ? '000' : 'queue 00');
     const queueRects = hosts.map((host) => place(host, size, false));
     const textRects = wanted.map(([host, text]) => place(host, textTagSize(layout, text), true));
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
@@ -161,13 +159,12 @@ export function MapTraffic(props: TrafficProps) {
   const speech = useFlowWords();
   const scenario = useApp((state) => state.scenario);
   const slice = useApp((state) => state.slice);
-  const { isFlow } = focusOf(scenario);
+  const isMoney = focusOf(scenario).kept === 'rupees';
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
-  // A small map of multi-step payments has no room to draw queues as boxes, so a long queue is shown as a text
-  // badge.
-  const queued = isSmall && isFlow ? [] : [...queues.keys()];
   const blocks = useBlocks();
+  // On a crowded map, `dataTags` shows a long queue as a text badge.
+  const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
   const texts = [
     ...policyTags({ scenario, slice, mode }, system?.text, signs, isSmall),
     ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
@@ -180,9 +177,11 @@ export function MapTraffic(props: TrafficProps) {
   }));
   const { byNode, queueRects, textRects, radius, spots } = usePlaces(props, queued, texts);
   const pending = new Set(slice.flows?.pending);
+  const retrying = new Set(slice.congestion?.retrying);
   const outcomeAt = (client: number): ClientOutcome => {
     const { host, workload } = scenario.clients[client]!;
-    if (slice.belowZero?.[host]?.includes(workload!.keys[0]!)) return 'overdrawn';
+    if (isMoney && slice.belowZero?.[host]?.includes(workload!.keys[0]!)) return 'overdrawn';
+    if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
     // A payment that timed out but is no longer pending has been resolved by a status check, so show it as
@@ -204,7 +203,7 @@ export function MapTraffic(props: TrafficProps) {
         const label = words.map.clients({
           place: placeName(words, node),
           clients: clients.length,
-          answered: count('answered'),
+          answered: count('answered') + count('declined'),
           refused: count('refused'),
           unknown: count('unknown'),
         });
@@ -217,7 +216,7 @@ export function MapTraffic(props: TrafficProps) {
       {queued.map((host, i) => {
         const [rect, length] = [queueRects[i], queues.get(host) ?? 0];
         const label = words.map.queue({ place: placeName(words, host), length });
-        const text = isFlow && speech ? speech.says.map.queue(length) : String(length);
+        const text = !isSmall && speech ? speech.says.map.queue(length) : String(length);
         return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
       {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}

@@ -1,0 +1,47 @@
+import type { Readings } from '../../reading/types.ts';
+import { mustBeZero, toggle } from '../controls.ts';
+import type { Controls } from '../controls.ts';
+import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
+
+/** The prices are assumed, in rupees: the margin on an order, a support call, and a cancelled order. */
+export const SCOREBOARD_READINGS: Readings = {
+  paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
+  untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
+  // Last write wins forgets sales, so only the confirmations show them. A merged counter goes below zero.
+  oversold: {
+    op: 'max',
+    of: [
+      0,
+      { op: 'minus', of: [{ measure: 'amount', service: 'stock', outcome: 'ok' }, PIECES] },
+      { op: 'minus', of: [0, { measure: 'stored', service: 'stock' }] },
+    ],
+    unit: 'count',
+    price: 500,
+  },
+  waiting: { measure: 'waiting', unit: 'count' },
+};
+
+export const CONTROLS: Controls = {
+  choices: ['story', 'hands-off', 'room-first'],
+  sliders: [
+    {
+      id: 'again',
+      steps: [
+        { id: 'never', settings: [] },
+        { id: 'new', settings: tapAgain('new') },
+        { id: 'same', settings: tapAgain('same') },
+      ],
+    },
+    toggle('merged', MERGED_STOCK),
+  ],
+  views: [
+    { service: 'pay', key: 'account-0', amounts: [100] },
+    { service: 'stock', key: 'deal', amounts: [1] },
+  ],
+  scoreboard: [
+    { reading: 'paid', related: ['waiting'] },
+    mustBeZero('untold'),
+    mustBeZero('charged-twice'),
+    mustBeZero('oversold', 'promised', 'left'),
+  ],
+};

@@ -1,0 +1,14 @@
+import type { Simulation } from '../../engine/index.ts';
+import { SECOND } from '../../engine/internal.ts';
+import type { RunSummary } from '../shared/slice-types.ts';
+
+/** What the map shows of an overload. Absent unless a request was refused, is being retried or meets a waiting room. */
+export function congestionOf(simulation: Simulation): Pick<RunSummary, 'congestion'> {
+  const { scenario, now } = simulation;
+  const { rejections, ...clients } = simulation.congestion;
+  const refused = rejections.flatMap(({ count, lastAt }, host) =>
+    count > 0 ? [{ host: scenario.hosts[host]!.id, count, isRecent: now - lastAt < SECOND }] : [],
+  );
+  const isShown = clients.rate + clients.waiting + clients.retrying.length + refused.length > 0;
+  return isShown ? { congestion: { ...clients, refused } } : {};
+}

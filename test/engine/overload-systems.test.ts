@@ -1,0 +1,116 @@
+/** What `irctc` and `big-billion-days` guarantee beyond their claims. */
+import { describe, expect, test } from 'vitest';
+import { simulationFor, valuesOf } from '../../src/engine/reading/evaluate.ts';
+import type { Intervention, Setting } from '../../src/engine/scenario/types.ts';
+import { BIG_BILLION_DAYS } from '../../src/engine/systems/big-billion-days/index.ts';
+import { minute } from '../../src/engine/systems/big-billion-days/scenario.ts';
+import { IRCTC } from '../../src/engine/systems/irctc/index.ts';
+import { KeyedRandom } from '../../src/engine/kernel/random.ts';
+import type { SystemRecord } from '../../src/engine/systems/system.ts';
+import { ms, runOf } from './runs.ts';
+
+const isProof = Boolean(process.env['PROVE']);
+
+function measured(
+  system: SystemRecord,
+  until: number,
+  settings: Setting[],
+  seed = 1,
+  interventions: Intervention[] = [],
+) {
+  const run = simulationFor(
+    runOf({ scenario: system.scenario.name, settings, seed, interventions }),
+    [],
+  );
+  run.runUntil(until);
+  return { run, values: valuesOf(system.readings, run) as Record<string, number> };
+}
+
+describe('irctc', () => {
+  const under = (value: string): Setting[] => [{ path: 'strategy', value }];
+
+  test('every strategy meets the same rush', () => {
+    const taps = (strategy: string) =>
+      measured(IRCTC, ms(7000), [
+        ...under(strategy),
+        { path: 'waitingRoom.rate', value: 0 },
+      ]).run.history.map(({ id, invokedAt }) => [id, invokedAt]);
+    const plain = taps('plain');
+    expect(plain).toHaveLength(240);
+    for (const strategy of ['room', 'split', 'later']) expect(taps(strategy)).toEqual(plain);
+  });
+
+  /** Crashes of Delhi's hosts and cuts of any cable, during the rush and the retries. */
+  function faults(seed: number): Intervention[] {
+    const random = new KeyedRandom(seed);
+    return [0, 1, 2, 3].flatMap((i): Intervention[] => {
+      const below = (what: string, bound: number) => Math.floor(random.client(what, 0, i) * bound);
+      const at = ms(4500 + below('start', 4000));
+      const end = at + ms(1 + below('length', 3000));
+      const host = `delhi-${1 + below('host', 3)}`;
+      const fibres = [IRCTC.scenario.fibres[below('cable', 7)]!.id];
+      return i % 2 === 0
+        ? [
+            { kind: 'crash', at, host },
+            { kind: 'restart', at: end, host },
+          ]
+        : [
+            { kind: 'cut', at, fibres },
+            { kind: 'heal', at: end, fibres },
+          ];
+    });
+  }
+
+  const seeds = Array.from({ length: isProof ? 50 : 2 }, (_, i) => i + 1);
+  const afterFaults = (strategy: string) =>
+    seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
+
+  test.each(['plain', 'room', 'split'])(
+    '%s sells no berth twice under random crashes and cuts',
+    (strategy) => {
+      for (const values of afterFaults(strategy)) {
+        expect(values['confirmed']).toBeGreaterThan(0);
+        expect(values['sold-twice']).toBe(0);
+        // Negative if a confirmed booking is missing from the ledger.
+        expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
+      }
+    },
+    120_000,
+  );
+
+  test('later sells berths twice under the same faults', () => {
+    expect(
+      afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
+    ).toBeGreaterThan(seeds.length / 2);
+  }, 120_000);
+});
+
+describe('big-billion-days', () => {
+  // Each decision, the minute to which it is put off, the minute of the ending, and a reading that it raises.
+  const DECISIONS = [
+    ['stock-to-ap', 25, 50, 'promised'],
+    ['pay-to-ap', 70, 80, 'paid'],
+    ['pay-to-cp', 130, 140, 'untold'],
+    ['room', 190, 200, 'waiting'],
+  ] as const;
+
+  test('has just these decisions', () => {
+    expect(BIG_BILLION_DAYS.scenario.timeline.map(({ id }) => id)).toEqual(
+      DECISIONS.map(([id]) => id),
+    );
+  });
+
+  test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
+    '%s has less effect when put off, and least when taken back',
+    (id, later, end, reading) => {
+      const [asItWent, putOff, takenBack] = [
+        [],
+        [{ path: `timeline.${id}.at`, value: minute(later) }],
+        [{ path: `timeline.${id}.off`, value: true }],
+      ].map((settings) => measured(BIG_BILLION_DAYS, minute(end), settings).values[reading]!);
+      expect(asItWent).toBeGreaterThan(putOff! + 100);
+      expect(putOff).toBeGreaterThan(takenBack! + 100);
+    },
+    120_000,
+  );
+});

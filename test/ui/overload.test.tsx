@@ -1,0 +1,110 @@
+/** The grid, side by side and decisions in the two systems about overload. */
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
+import type { OpenTrial } from '../../src/worker/batch/client.ts';
+import { runSamples } from '../../src/worker/batch/sample.ts';
+import { renderApp } from './render-app.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 30_000 };
+
+/** The batch worker runs in this process, when a test asks. */
+const batch = vi.hoisted(() => ({ run: (): void => undefined }));
+vi.mock('../../src/worker/batch/client.ts', () => {
+  const openTrial: OpenTrial = (question, hear) => {
+    batch.run = () => void (question.kind === 'sample' && runSamples(question, hear));
+    return () => undefined;
+  };
+  return { openTrial };
+});
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name }, SOON);
+const textOf = (element: Element): string => element.textContent.replaceAll(/\s/g, ' ');
+
+async function open(system: string, seconds: number) {
+  const house = await renderApp({ free: true });
+  const { actions } = house.theatre.app;
+  actions.openStage(system);
+  house.until(({ scenario, replaying }) => scenario.name === system && replaying === null);
+  actions.play(false);
+  actions.look(seconds * SECOND);
+  const eventually = (check: () => void) =>
+    waitFor(() => {
+      house.settle();
+      check();
+    }, SOON);
+  return { house, actions, eventually };
+}
+
+it('irctc has its four strategies in one grid, and only AP sells a berth twice', async () => {
+  await open('irctc', 0);
+  fireEvent.click(await button('Compare all'));
+  const table = within(await screen.findByRole('table', {}, SOON));
+  act(() => batch.run());
+  const cells = table.getAllByRole('button').map((cell) => {
+    const [, name, confirmed, twice] = /^(\w+),.*berths: (\d+)\. Sold twice: (\d+)/.exec(
+      cell.ariaLabel ?? cell.textContent,
+    )!;
+    return [name, Number(confirmed) - Number(twice), Number(twice) > 0];
+  });
+  const rows = [
+    ['CP', 60, false],
+    ['Room', 60, false],
+    ['Split', 57, false],
+    ['AP', 60, true],
+  ];
+  expect(cells).toEqual(rows.flatMap((row) => [row, row]));
+});
+
+it('any three of irctc’s strategies stand side by side', async () => {
+  const user = userEvent.setup();
+  const { eventually } = await open('irctc', 9);
+  await user.click(await button('Side by side'));
+  await eventually(() => screen.getAllByLabelText('Scoreboard: Room'));
+  await user.click(await button('One more system'));
+  const board = (name: string) => textOf(screen.getAllByLabelText(`Scoreboard: ${name}`)[0]!);
+  const SCORES: Record<string, RegExp> = {
+    CP: /60 berths 60Sold twice.* 0, passedHad to retry 1\d\d/,
+    Room: /60 berths 60Sold twice.* 0, passedHad to retry 0/,
+    Split: /60 berths 57Sold twice.* 0, passed/,
+    AP: /60 berths [67]\dSold twice.* \d+, failed/,
+  };
+  const shown = ['CP', 'Room', 'Split'];
+  const expectShown = () =>
+    eventually(() => shown.forEach((name) => expect(board(name)).toMatch(SCORES[name]!)));
+  await expectShown();
+  let spare = 'AP';
+  for (const lane of [2, 1, 0]) {
+    const select = screen.getAllByLabelText(`Mode of system ${lane + 1}`)[0]!;
+    await user.selectOptions(
+      select,
+      within(select).getByRole('option', { name: new RegExp(`^${spare}`) }),
+    );
+    [shown[lane], spare] = [spare, shown[lane]!];
+    await expectShown();
+  }
+});
+
+it('moving the sale’s waiting room, and taking it back, counts the ending anew', async () => {
+  const { house, eventually } = await open('big-billion-days', 38);
+  fireEvent.click(await button('Decisions'));
+  const panel = await screen.findByRole('dialog', { name: 'Decisions' }, SOON);
+  expect(within(panel).getAllByRole('listitem')).toHaveLength(4);
+  const overloaded = /\d+ payments confirmed, \d{3} charged and never told\.(?! [\d,]+ still)/;
+  await eventually(() => expect(textOf(panel)).toMatch(overloaded));
+  const [before] = overloaded.exec(textOf(panel))!;
+
+  const slider = within(panel).getByRole('slider', { name: 'Time: Open a waiting room' });
+  fireEvent.input(slider, { target: { value: 30 * SECOND } });
+  fireEvent.change(slider);
+  await eventually(() =>
+    expect(textOf(panel)).toMatch(/, \d charged and never told\. [\d,]+ still wait/),
+  );
+  expect(house.state().playhead).toBe(38 * SECOND);
+
+  fireEvent.click(await button('Take back: Open a waiting room'));
+  await eventually(() => expect(textOf(panel)).toContain(before));
+  expect(textOf(panel)).not.toContain('still wait');
+});
