@@ -7,6 +7,7 @@ import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts
 import type { Original } from '../../../engine/index.ts';
 import type { DefaultsComparison } from '../../../store/run/as-shipped.ts';
 import { isAsShipped } from '../../../engine/index.ts';
+import { agreesOnBlocks } from '../../../engine/internal.ts';
 import { list } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
@@ -21,6 +22,8 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const opening = useApp((state) => state.openingStep !== null);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
+  // The protocols that agree on blocks list no defaults of an original system.
+  if (!on && beside.every(({ ours }) => agreesOnBlocks(ours.model.mode))) return null;
   return (
     <section className="originals">
       <h3>{words.title}</h3>
