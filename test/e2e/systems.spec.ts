@@ -13,10 +13,12 @@ const PHONE = { width: 360, height: 640 };
 
 /** Selects the overlays on the map, the side column's sections and the bar. */
 const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
+/** The same for runs side by side. Their maps are left out: on a phone all but one are scrolled out of the window. */
+const COMPARED_PARTS = '.lanes-head > *:not(h1), .lanes-track, .lanes-ends, .bar';
 
 /** Lists the parts that overlap another, extend beyond the window, or have overflowing text. */
-const overlaps = (page: Page): Promise<string[]> =>
-  page.locator(PARTS).evaluateAll((all) => {
+const overlaps = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll((all) => {
     const parts = all
       .filter((part) => part.checkVisibility({ visibilityProperty: true }))
       .map((part) => ({
@@ -49,14 +51,17 @@ const overlaps = (page: Page): Promise<string[]> =>
   });
 
 /** Checks the layout at phone and then laptop size, and leaves the viewport at laptop size. */
-async function expectWholePage(page: Page, when: string): Promise<void> {
+async function expectWholePage(page: Page, when: string, isCompared = false): Promise<void> {
   for (const size of [PHONE, LAPTOP]) {
     await page.setViewportSize(size);
     const where = `${when}, ${size.width} px wide`;
     await expect(page.getByRole('dialog'), where).toHaveCount(0);
-    await expect(dashboard({ page }), where).toBeInViewport({ ratio: 0.99 });
-    for (const name of ROWS) await expect(row({ page }, name), where).toBeVisible();
-    await expect.poll(() => overlaps(page), { message: where, timeout: 5000 }).toEqual([]);
+    if (!isCompared) {
+      await expect(dashboard({ page }), where).toBeInViewport({ ratio: 0.99 });
+      for (const name of ROWS) await expect(row({ page }, name), where).toBeVisible();
+    }
+    const parts = isCompared ? COMPARED_PARTS : PARTS;
+    await expect.poll(() => overlaps(page, parts), { message: where, timeout: 5000 }).toEqual([]);
   }
 }
 
@@ -78,8 +83,8 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
       text: SystemText;
     };
     const story = page.getByRole('region', { name: says.tries });
-    const skip = story.getByRole('button', { name: says.skip });
-    const next = on.caption({ page }).getByRole('button', { name: /^Next: / });
+    const skip = page.getByRole('button', { name: says.skip });
+    const next = page.getByRole('button', { name: /^Next: / });
 
     await page.goto('./?systems');
     await page.getByRole('dialog').getByRole('button', { name: text['name']! }).click();
@@ -103,8 +108,10 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
         await expect(next).toBeVisible({ timeout: 250 });
       }).toPass({ intervals: [50], timeout: 60_000 });
       const possible = [...(one.endings ?? []), ...endings].map(({ say }) => pattern(text[say]!));
-      await expect(on.caption({ page })).toHaveText(new RegExp(`^(${possible.join('|')})`));
-      await expectWholePage(page, `after ${one.id}`);
+      const isCompared = one.steps.some(({ action }) => action?.kind === 'compare');
+      const caption = isCompared ? page.locator('.lanes-lead') : on.caption({ page });
+      await expect(caption).toHaveText(new RegExp(`^(${possible.join('|')})`));
+      await expectWholePage(page, `after ${one.id}`, isCompared);
     }
 
     await injectAxe(page);

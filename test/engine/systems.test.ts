@@ -28,7 +28,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
     'one-way-by-silence',
     'one-way-slow-by-lateness',
     'peak-no-hold-by-lateness',
-    'money-by-load',
+    'money-quiet-quorum',
   ],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],

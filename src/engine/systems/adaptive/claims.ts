@@ -24,7 +24,7 @@ export const READINGS = {
   'mumbai-answered': { ...answered, site: 'mumbai' },
   'mumbai-at-peak': { ...answered, site: 'mumbai', from: PEAK, to: CLOSING },
   'in-storm': { ...answered, from: FAULT },
-  'delhi-one-way': { ...answered, site: 'delhi', from: FAULT },
+  'delhi-one-way': { ...answered, site: 'delhi', from: 'partition' },
   'delhi-later': { ...answered, site: 'delhi', from: FAULT + ms(4000) },
   'others-one-way': { ...answered, host: elsewhere, from: FAULT + ms(500) },
   stale,
@@ -126,7 +126,11 @@ export const CLAIMS = [
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.7, 0.8]),
+  // A tenth of a cable's 150 intervals are down, give or take 2.5 % from seed to seed.
+  {
+    ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
+    mean: [0.7, 0.8] as const,
+  },
   on('local-quorum', 'storm', AFTER_STORM)('storm-local', 'in-storm', 1),
   on('local-quorum', 'storm', AFTER_STORM)('storm-local-stale', 'stale', [100, 400]),
 
@@ -137,6 +141,10 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  on('by-load', 'money', ms(3500))('money-policy', 'double-spends', 1),
+  // A race: now and then Kabir's read waits in a queue until Meera's write has arrived, and he is declined.
+  {
+    ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
+    mean: [0.9, 1] as const,
+  },
   on('quorum', 'money-quiet', ms(3500))('money-quorum', 'double-spends', 1),
 ];

@@ -53,6 +53,14 @@ const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...['peak', 'busy', 'late', 'silent'].map((id) => policy(`rules.${id}.off`, !rules.includes(id))),
 ];
 
+const DELHI = INDIA_HOSTS.filter((host) => host.startsWith('delhi'));
+const ELSEWHERE = INDIA_HOSTS.filter((host) => !DELHI.includes(host));
+
+/** Nothing from Delhi arrives elsewhere, while Delhi hears everybody. */
+export const FROM_DELHI = DELHI.flatMap((from) =>
+  ELSEWHERE.map((to): [string, string] => [from, to]),
+);
+
 const { crowd: _, ...map } = india;
 
 export const adaptive: Scenario = {
@@ -84,6 +92,7 @@ export const adaptive: Scenario = {
     ...india.clients.slice(0, 2).map((phone) => ({ ...phone, service: 'shop', key: 'price' })),
     ...SHOPPERS,
   ],
+  cuts: [...india.cuts, { ...india.cuts[0]!, id: 'delhi-unheard', oneWay: true }],
   invariants: [
     { name: 'no-double-spend', promisedIn: ['cp'] },
     { name: 'converged', promisedIn: ['tunable'] },
@@ -97,12 +106,5 @@ export const adaptive: Scenario = {
     one: strategy([], 'ONE'),
   },
 };
-
-const DELHI = INDIA_HOSTS.filter((host) => host.startsWith('delhi'));
-
-/** Nothing from Delhi arrives elsewhere, while Delhi hears everybody. */
-export const FROM_DELHI = DELHI.flatMap((from) =>
-  INDIA_HOSTS.filter((to) => !DELHI.includes(to)).map((to): [string, string] => [from, to]),
-);
 
 export const LONG_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];

@@ -33,7 +33,7 @@ export function policyTags(
       const alike = latest.filter((_, index) => names[index] === level);
       const seen = alike[0]?.rule && alike[0].seen && signalsText(alike[0].seen);
       const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
-      const full = seen ? `${seen} → ${short}` : short;
+      const full = seen ? `${seen}: ${short}` : short;
       const tone = alike[0]?.rule ? 'active' : 'plain';
       return { id: `policy ${host} ${level}`, host, tone, full, text: isSmall ? short : full };
     });

@@ -100,11 +100,12 @@ export function SumNote() {
   );
 }
 
-/** Positions the badges that fit on the map, then the background clients around them. */
+/** Positions the badges that fit on the map, then the background clients. The `first` texts go before the queues. */
 function usePlaces(
   { layout, taken }: TrafficProps,
   queued: readonly string[],
   texts: readonly DataTag[],
+  first: number,
 ) {
   const scenario = useApp((state) => state.scenario);
   const moved = useApp(({ slice }) => JSON.stringify(slice.faults.moved));
@@ -144,12 +145,15 @@ function usePlaces(
       return spot.rect;
     };
     const size = queueSize(layout, layout.kind === 'phone' ? '000' : 'queue 00');
-    const queueRects = hosts.map((host) => place(host, size, false));
-    const textRects = wanted.map(([host, text]) => place(host, textTagSize(layout, text), true));
+    const placeText = ([host, text]: [string, string]) =>
+      place(host, textTagSize(layout, text), true);
+    const textRects = wanted.slice(0, first).map(placeText);
+    const queueRects = hosts.map((host) => place(host, size, first > 0));
+    textRects.push(...wanted.slice(first).map(placeText));
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
     const counts = new Map([...byNode].map(([node, { length }]) => [node, length]));
     return { byNode, queueRects, textRects, ...crowdSpots(layout, counts, plates) };
-  }, [layout, scenario, moved, key]);
+  }, [layout, scenario, moved, key, first]);
 }
 
 export function MapTraffic(props: TrafficProps) {
@@ -165,8 +169,9 @@ export function MapTraffic(props: TrafficProps) {
   const blocks = useBlocks();
   // On a crowded map, `dataTags` shows a long queue as a text badge.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
+  const levels = policyTags({ scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [
-    ...policyTags({ scenario, slice, mode }, system?.text, signs, isSmall),
+    ...levels,
     ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
     ...(blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
   ].map((tag) => ({
@@ -175,7 +180,12 @@ export function MapTraffic(props: TrafficProps) {
       signs.find((sign) => [sign, ...(sign.copies ?? [])].some(({ host }) => host === tag.host))
         ?.host ?? '',
   }));
-  const { byNode, queueRects, textRects, radius, spots } = usePlaces(props, queued, texts);
+  const { byNode, queueRects, textRects, radius, spots } = usePlaces(
+    props,
+    queued,
+    texts,
+    levels.length,
+  );
   const pending = new Set(slice.flows?.pending);
   const retrying = new Set(slice.congestion?.retrying);
   const outcomeAt = (client: number): ClientOutcome => {

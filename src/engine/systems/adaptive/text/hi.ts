@@ -107,6 +107,7 @@ export const text = {
   'reading.double-spends': 'Double spend',
 
   // Map and phones.
+  'cut.delhi-unheard': 'दिल्ली की कोई नहीं सुनता',
   'value.shop.price': '₹#',
   'read.shop.price': 'दाम देखिए',
   'write.shop.price': '₹# कीजिए',
