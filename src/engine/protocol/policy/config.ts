@@ -48,7 +48,8 @@ export function policyConfig(
 ): PolicyConfig {
   const { every = SECOND, window = 2 * SECOND, hold = 0, lateAfter = 250_000 } = policy;
   const peers = [...hosts.keys()].filter((replica) => replica !== self);
-  const resolve = ({ when = {}, members, off: _, hosts: __, ...actions }: PolicyRule): Rule => {
+  const resolve = (rule: PolicyRule): Rule => {
+    const { when = {}, members, off: _off, hosts: _hosts, ...actions } = rule;
     const { load, late, silent, silentAfter: after = SILENT_AFTER } = when;
     const among = Array.isArray(silent) ? replicasOn(hosts, silent) : peers;
     const count = Array.isArray(silent) ? among.length : silent;

@@ -36,7 +36,7 @@ const isHealthCheck = ({ kind }: Message): boolean => kind === HEALTH_CHECK.kind
 
 /** The rule in force at a replica; null if there is none, or if the replica is down. */
 export const ruleOf = (state: object | undefined): RuleInForce | null =>
-  (state as Partial<State> | undefined)?.policy?.rule ?? null;
+  state && 'policy' in state ? (state as State).policy.rule : null;
 
 /** The protocol's description of its messages, extended to health checks. Like heartbeats, they bypass the queue. */
 function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {

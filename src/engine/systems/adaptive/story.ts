@@ -35,7 +35,7 @@ const beside = (
   endings: [{ if: holds, say: `end.${id}` }],
 });
 
-const use = (name: string): Action => ({ kind: 'strategy', name });
+const strategy = (name: string): Action => ({ kind: 'strategy', name });
 const ONE_WAY: Action = { kind: 'block', pairs: FROM_DELHI };
 const [QUIET, BEFORE_PEAK] = [ms(500), PEAK - ms(1000)];
 
@@ -54,7 +54,7 @@ export const STORY: SystemStory = {
     beside(
       'needless',
       QUIET,
-      [use('by-silence')],
+      [strategy('by-silence')],
       [
         step(1000, { kind: 'crash', host: 'bengaluru-3' }),
         step(2000, null, 'try.needless.1'),
@@ -65,21 +65,21 @@ export const STORY: SystemStory = {
     beside(
       'blind',
       QUIET,
-      [use('by-silence')],
+      [strategy('by-silence')],
       [step(1000, ONE_WAY), step(2000, null, 'try.blind.1'), step(6000, null, 'try.blind.2')],
       [['blind', '>=', 1]],
     ),
     beside(
       'late',
       QUIET,
-      [use('by-lateness'), { kind: 'settings', settings: EVERY_FIVE }],
+      [strategy('by-lateness'), { kind: 'settings', settings: EVERY_FIVE }],
       [step(1000, ONE_WAY), step(2000, null, 'try.late.1'), step(5000, null, 'try.late.2')],
       [['late', '>=', 1]],
     ),
     beside(
       'oscillating',
       BEFORE_PEAK,
-      [use('by-lateness'), { kind: 'settings', settings: NO_HOLD }],
+      [strategy('by-lateness'), { kind: 'settings', settings: NO_HOLD }],
       [step(3000, null, 'try.oscillating.1'), step(8000, null, 'try.oscillating.2')],
       [['oscillating', '>=', 1]],
     ),

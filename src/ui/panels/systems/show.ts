@@ -37,8 +37,7 @@ export function show({ app, screen }: Led, one: Try): void {
   actions.openPanel(null);
   const { id, from, steps, view, host = null } = one;
   const keepOne = asOneStep(app, actionsOf(steps));
-  const compares = actionsOf(steps).some(({ kind }) => kind === 'compare');
-  if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
+  closeComparison(app, steps);
   const until = from + (steps.at(-1)?.after ?? 0) + STAYS;
   const { slice } = store.getState();
   let [captioned, done] = [-1, 0];
@@ -184,6 +183,12 @@ function offerAgain({ app, screen }: Led, action: Action): void {
     ({ to, amount }) => to === change.fields['to'] && amount === change.fields['amount'],
   );
   if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
+}
+
+/** Leaves side by side, unless the try is about to use it. */
+function closeComparison({ store, actions }: App, steps: Try['steps']): void {
+  const compares = actionsOf(steps).some(({ kind }) => kind === 'compare');
+  if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
 }
 
 /** Waits for the try's earlier actions, so that the compared run has their settings too. */
