@@ -31,7 +31,7 @@ import {
   decisionNoteText,
   stepNotes,
   stepRows,
-  verdictOf,
+  recommendationText,
 } from '../report/decision/text.ts';
 import type { MeasuredGrid } from '../report/decision/text.ts';
 import { htmlOf } from '../report/html.ts';
@@ -138,7 +138,7 @@ function aligned(rows: readonly (readonly string[])[]): string {
 
 function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoints | null): string {
   const { plan, cells, recommendation, runs } = outcome;
-  const { headline, why, details } = verdictOf(text, outcome);
+  const { headline, why, details } = recommendationText(text, outcome);
   const grid = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
     ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),

@@ -58,6 +58,7 @@ export const en = {
   verdict: {
     label: 'Recommendation',
     measuring: 'Running every level through every failure…',
+    stopped: 'Stopped before every cell had a run.',
     firstLook: (p: { n: number }) => `First look, from ${plural(p.n, 'run')} a cell`,
     result: (p: { n: number }) => `Recommendation, from ${plural(p.n, 'run')} a cell`,
     choose: (p: P<'level'>) => `Choose ${p.level}`,

@@ -54,6 +54,7 @@ export const hiLatn: DecideMessages = {
   verdict: {
     label: 'Salaah',
     measuring: 'Har level ko har failure mein chalaya ja raha hai…',
+    stopped: 'Sab cells naape jaane se pehle ruk gaya.',
     firstLook: (p) => `Pehli jhalak: har cell ${p.n} baar chalaya`,
     result: (p) => `Salaah: har cell ${p.n} baar chalaya`,
     choose: (p) => `${p.level} chuniye`,

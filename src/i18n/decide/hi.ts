@@ -54,6 +54,7 @@ export const hi: DecideMessages = {
   verdict: {
     label: 'सलाह',
     measuring: 'हर level को हर ख़राबी में चलाया जा रहा है…',
+    stopped: 'सब सेल नापे जाने से पहले रुक गया।',
     firstLook: (p) => `पहली झलक: हर सेल को ${p.n} बार चलाया`,
     result: (p) => `सलाह: हर सेल को ${p.n} बार चलाया`,
     choose: (p) => `${p.level} चुनिए`,

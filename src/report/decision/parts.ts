@@ -5,7 +5,14 @@ import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { el, table } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import { hoursText, latencyText, decisionLevelName, percent, siteName, stepRows } from './text.ts';
+import {
+  hoursText,
+  latencyText,
+  decisionLevelName,
+  flooredPercent,
+  siteName,
+  stepRows,
+} from './text.ts';
 import type { MeasuredGrid } from './text.ts';
 
 export function stepsTable(text: DecideMessages, { recommendation }: MeasuredGrid): ReportElement {
@@ -81,7 +88,7 @@ export function loadLines(
       decisionLevelName(text, level),
       isReached ? rate : isDone ? says.atLeast({ rate }) : `${rate}…`,
       latencyText(text, top.p99),
-      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${percent(Math.round(top.busy * 100) / 100)})`,
+      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${flooredPercent(Math.round(top.busy * 100) / 100)})`,
     ];
   });
   return { head: [text.steps.level, says.ceiling, says.p99, says.busiest], rows };

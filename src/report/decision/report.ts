@@ -15,7 +15,7 @@ import {
   decisionLevelName,
   decisionNoteText,
 } from './text.ts';
-import { siteName, stepNotes, subtitleOf, toneOf, verdictOf } from './text.ts';
+import { siteName, stepNotes, subtitleOf, toneOf, recommendationText } from './text.ts';
 import type { WordedNote, MeasuredGrid } from './text.ts';
 
 export interface ReportExtras {
@@ -67,7 +67,7 @@ export function decisionReport(
   const { decision } = plan;
   const { report: says, answers } = text;
   const names = decision.sites.map(({ id }) => siteName(text, id));
-  const { headline, why, details } = verdictOf(text, outcome);
+  const { headline, why, details } = recommendationText(text, outcome);
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
   const first = [

@@ -56,7 +56,7 @@ export function columnName(
 }
 
 /** Rounds down, so that only all is 100%. */
-export const percent = (share: number | null): string =>
+export const flooredPercent = (share: number | null): string =>
   share === null ? '–' : `${Math.floor(share * 1000 + 1e-6) / 10}%`;
 
 export function latencyText(text: DecideMessages, ms: number | null): string {
@@ -79,7 +79,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
   // Where some were answered, the slowest hundredth is better described by the deadline that it missed.
   const isLate = cell.writeP99 === Infinity && cell.availability > 0;
   return [
-    percent(cell.availability),
+    flooredPercent(cell.availability),
     isLate ? `> ${shortTime(plan.decision.deadline)}` : latencyText(text, cell.writeP99),
     cell.lostWrites > 0 ? text.grid.lost({ lost: count(cell.lostWrites) }) : '',
   ] as const;
@@ -94,7 +94,7 @@ export interface VerdictText {
   readonly details: readonly (readonly [label: string, text: string])[];
 }
 
-export function verdictOf(
+export function recommendationText(
   text: DecideMessages,
   { plan, recommendation }: MeasuredGrid,
 ): VerdictText {

@@ -13,7 +13,7 @@ import { decisionCsv, decisionData } from '../../../report/decision/data.ts';
 import { priceSource, rupeeLines, stepsTable } from '../../../report/decision/parts.ts';
 import { decisionReport } from '../../../report/decision/report.ts';
 import { decisionProblemText, decisionNoteText, stepNotes } from '../../../report/decision/text.ts';
-import { basisOf, subtitleOf, verdictOf } from '../../../report/decision/text.ts';
+import { basisOf, subtitleOf, recommendationText } from '../../../report/decision/text.ts';
 import type { WordedNote, MeasuredGrid } from '../../../report/decision/text.ts';
 import { bullets, table } from '../../../report/report.ts';
 import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
@@ -154,7 +154,8 @@ interface Part {
 }
 
 function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
-  const verdict = outcome && verdictOf(text, outcome);
+  const isRunning = useStore(gridRuns.store, ({ status }) => status === 'running');
+  const verdict = outcome && recommendationText(text, outcome);
   return (
     <section
       className="decide-verdict"
@@ -163,7 +164,9 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
     >
       <div className="decide-heading">
         <div aria-live="polite">
-          <h3>{verdict?.headline ?? text.verdict.measuring}</h3>
+          <h3>
+            {verdict?.headline ?? (isRunning ? text.verdict.measuring : text.verdict.stopped)}
+          </h3>
           {outcome && <small>{basisOf(text, outcome.runs)}</small>}
         </div>
         <button type="button" className="button" disabled={!outcome} onClick={() => print()}>

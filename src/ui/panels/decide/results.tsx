@@ -7,7 +7,12 @@ import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count, duration, rupees } from '../../../i18n/format.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import { cellFigures, columnName, gridNotes, latencyText } from '../../../report/decision/text.ts';
-import { decisionLevelName, percent, siteName, toneOf } from '../../../report/decision/text.ts';
+import {
+  decisionLevelName,
+  flooredPercent,
+  siteName,
+  toneOf,
+} from '../../../report/decision/text.ts';
 import { table } from '../../../report/report.ts';
 import type { GridState } from '../../../store/jobs/decision-runs.ts';
 import { useActions } from '../../base/context.ts';
@@ -113,7 +118,7 @@ function OpenedCell(props: {
     p50 === p99 ? latencyText(text, p50) : `${latencyText(text, p50)} / ${latencyText(text, p99)}`;
   const rows = cell.sites.map((site, i) => [
     siteName(text, plan.decision.sites[i]!.id),
-    percent(site.availability),
+    flooredPercent(site.availability),
     both(site.readMs),
     both(site.writeMs),
     site.outageMs > 0 ? duration(site.outageMs * 1000) : '–',
@@ -131,7 +136,7 @@ function OpenedCell(props: {
   ];
   const summary = says.summary({
     n: cell.runs,
-    range: [...new Set(cell.range.map(percent))].join('–'),
+    range: [...new Set(cell.range.map(flooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
     rupees: rupees(totalOf(hourCostOf(plan.decision, cell))),
   });
