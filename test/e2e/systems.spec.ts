@@ -75,7 +75,9 @@ const pattern = (template: string): string =>
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
-  test(`${scenario.name}: each demo plays to its end without anything covering the dashboard`, async ({
+  // All systems share one page, so a register and a flow stand for them in `npm test`.
+  const tag = ['trains', 'upi'].includes(scenario.name) ? '' : ' @prove';
+  test(`${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
     page,
   }) => {
     test.slow();
