@@ -12,7 +12,7 @@ import {
 import { planBattery } from '../../src/engine/operate/battery.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { ms, runOf } from '../engine/runs.ts';
+import { ms, runOf, simulated } from '../engine/runs.ts';
 
 function batteryOf(run: Run) {
   const plan = planBattery(run);
@@ -74,6 +74,22 @@ describe('the battery', SLOW, () => {
       const { run, playhead: until } = link.value;
       expect(incidentIn({ run, until })!.broken).toEqual(['money-conserved']);
     }
+  });
+
+  test('does not call a run without any answer kept, and fails its availability', () => {
+    const plan = planBattery(runOf({}));
+    const isolation = plan.cases.find((one) => one.test === 'isolation')!;
+    const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
+      kind: 'crash' as const,
+      at: 0,
+      host,
+    }));
+    const run = { ...isolation.run, interventions: crashes };
+    const incident = incidentIn({ run, until: ms(5000) })!;
+    expect(incident.unanswered).toBeGreaterThan(0);
+    const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
+    expect(all.map(({ verdict }) => verdict)).toEqual(['untested']);
+    expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
   });
 
   test('answers for capacity from a run at twice the load', () => {

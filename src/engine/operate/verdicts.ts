@@ -30,7 +30,7 @@ export interface BatteryPlan {
   readonly deadline: Micros;
 }
 
-/** Worst first. `untested`: the failure does not fit the scenario, or its run had no requests. */
+/** Worst first. `untested`: the failure does not fit the scenario, or its run had no answer to judge. */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
@@ -39,10 +39,11 @@ export interface BatteryRun extends BatteryCase {
   readonly verdict: BatteryVerdict;
 }
 
-export function verdictOf({ broken, inconsistent, breached, requests }: Incident): BatteryVerdict {
+export function verdictOf(incident: Incident): BatteryVerdict {
+  const { broken, inconsistent, breached, requests, unanswered } = incident;
   if (broken.length > 0) return 'broken';
   if (inconsistent > 0 || breached.length > 0) return 'not-promised';
-  return requests > 0 ? 'kept' : 'untested';
+  return requests > unanswered ? 'kept' : 'untested';
 }
 
 /** The runs whose incident reports are there, in the plan's order. */
@@ -97,7 +98,9 @@ export function checklistOf(
   targets: Targets,
 ): ChecklistAnswer[] {
   const of = (test: BatteryCase['test']): BatteryRun[] =>
-    all.filter((one) => one.test === test && one.verdict !== 'untested');
+    all.filter(
+      (one) => one.test === test && (one.incident.requests > 0 || one.verdict !== 'untested'),
+    );
   /** A run without a value has failed. A broken guarantee fails whatever its value. */
   const ask = (
     name: ChecklistAnswer['name'],
