@@ -48,6 +48,12 @@ test('exits with 1 if no level fits, and writes no formula into the CSV', async 
   expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
 });
 
+test('refuses to measure the load for a CSV, which has no place for it', async () => {
+  const { stdout, stderr, code } = await decide('--load', '--csv');
+  expect([stdout, code]).toEqual(['', 2]);
+  expect(stderr).toMatch(/--load.*--csv/);
+});
+
 test('exits with 2 and names the pair if a round trip is missing', async () => {
   const { stdout, stderr, code } = await command(['decide', table]);
   expect([stdout, code]).toEqual(['', 2]);
