@@ -134,6 +134,13 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
     }
   }
+  // The scenario caps such a time. In a pasted table it usually means that cells have slipped into the diagonal.
+  for (const [i, row] of roundTripsMs.entries()) {
+    const ms = Math.min(...row);
+    if (ms === row[i]) continue;
+    const [a, b] = [sites[i]!.id, sites[row.indexOf(ms)]!.id];
+    warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
+  }
   const decision = { ...rest, roundTripsMs, levels: [...new Set(rest.levels)] };
   return { ok: true, value: { decision, warnings } };
 }

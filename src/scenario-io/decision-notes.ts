@@ -23,6 +23,7 @@ export interface DecisionNote {
     | 'sites-of-file'
     | 'uneven'
     | 'faster-than-light'
+    | 'slow-within'
     | 'estimated'
     | 'skipped';
   readonly parameters: Problem['parameters'];

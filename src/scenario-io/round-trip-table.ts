@@ -7,6 +7,8 @@ import type { DecisionNote, Noted } from './decision-notes.ts';
 interface Entry {
   readonly text: string;
   readonly line: number;
+  /** Of a number without a unit of its own. */
+  readonly unit: string;
 }
 
 export interface RoundTripTable {
@@ -26,6 +28,9 @@ interface Row {
 const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const TIME = /^([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?) ?(ms|msec|s|sec|us|μs)?$/i;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, sec: 1000, us: 0.001, μs: 0.001 };
+/** A unit for the whole table, in its title or corner. `us` could be the country, and `Region(s)` is a plural. */
+const TABLE_UNIT = /(?:(?:^| )[([]|\bin )(?:(μs|microseconds)|s|secs?|seconds)(?=[)\].,:]|$)/i;
+const SIDES = ['start', 'end'] as const;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
 const plain = (text: string): string =>
@@ -36,10 +41,13 @@ const plain = (text: string): string =>
     .trim();
 
 /** A round trip in ms, or null if none was measured. `1,200` could be 1.2 or 1200. */
-export function roundTripIn(written: string): number | null | 'bad-cell' | 'ambiguous-cell' {
+export function roundTripIn(
+  written: string,
+  usualUnit = 'ms',
+): number | null | 'bad-cell' | 'ambiguous-cell' {
   const text = plain(written);
   if (NOT_MEASURED.test(text)) return null;
-  const [, number, unit = ''] = TIME.exec(text) ?? [];
+  const [, number, unit = usualUnit] = TIME.exec(text) ?? [];
   if (number === undefined) return 'bad-cell';
   if (/^[1-9],\d{3}$/.test(number)) return 'ambiguous-cell';
   const ms = Number(number.replace(',', '.')) * (MS_PER[unit.toLowerCase()] ?? 1);
@@ -77,6 +85,41 @@ const split = (text: string, between: RegExp): Row[] =>
     line: i + 1,
   }));
 
+/** Columns lined up with two spaces or more. An empty cell shows only in where the others stand under the header. */
+function linedUp(text: string): Row[] {
+  const rows = text.split('\n').map((line, i) => {
+    const spans = [...line.matchAll(/\S+(?: \S+)*/g)].map(({ 0: cell, index: start }) => ({
+      cell: tidied(cell),
+      start,
+      end: start + cell.length,
+    }));
+    return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
+  });
+  let head: (typeof rows)[number] | undefined;
+  /** The header's columns, by where they start and by where they end. */
+  let edges: Map<number, number>[] = [];
+  for (const row of rows) {
+    const [name, ...values] = row.spans;
+    if (!name || !isName(name.cell)) continue;
+    if (!row.cells.some(isTime)) {
+      if (!values.some(({ cell }) => isName(cell))) continue;
+      head = row;
+      edges = SIDES.map((side) => new Map(row.spans.map((span, at) => [span[side], at])));
+    } else if (head) {
+      const corner = head.spans[0]!.start < name.end ? 0 : 1;
+      if (corner && head.cells[0] !== '') head.cells.unshift('');
+      const columns = SIDES.map((side, i) =>
+        values.map((span) => (edges[i]!.get(span[side]) ?? -1) + corner),
+      ).find((all) => all.every((column) => column > 0));
+      if (!columns || values.length + 1 >= head.cells.length) continue;
+      const cells = new Map(columns.map((column, i) => [column, values[i]!.cell]));
+      row.cells = Array.from({ length: columns.at(-1)! + 1 }, (_, at) => cells.get(at) ?? '');
+      row.cells[0] = name.cell;
+    }
+  }
+  return rows;
+}
+
 /** Splits the text in the way that gives the most rows of a name and times. */
 function rowsOf(text: string): Row[] {
   const ways = [
@@ -88,7 +131,7 @@ function rowsOf(text: string): Row[] {
   const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
   if (times(best) > 0) return best;
   // Columns lined up with spaces. Single spaces separate them only if no name has one.
-  const [wide, narrow] = [split(text, / {2,}/), split(text, / +(?!m?s\b)/)];
+  const [wide, narrow] = [linedUp(text), split(text, / +(?!m?s\b)/)];
   return times(narrow) > times(wide) ? narrow : wide;
 }
 
@@ -98,18 +141,22 @@ const keyOf = (from: string, to: string): string => `${foldedName(from)}\n${fold
 function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   let head: readonly string[] = [];
   let columns = new Set<string>();
+  let [unit, nextUnit] = ['ms', 'ms'];
   for (const [i, row] of rows.entries()) {
     const { cells } = row;
     const [first, ...others] = cells.filter(isName).map(foldedName);
     if (first === undefined) continue;
+    const named = cells.some(isTime) ? null : TABLE_UNIT.exec(plain(cells.find(isName)!));
+    if (named) nextUnit = named[1] ? 'μs' : 's';
     const namesRows = others.some((name) => labels.has(name));
     if (cells.some(isTime) || (columns.has(first) && !namesRows)) {
-      if (head.length > 0) yield { ...row, head };
+      if (head.length > 0) yield { ...row, head, unit };
     } else if (namesRows || (labels.size === 1 && (others.length > 0 || cells[0] === ''))) {
       // A header that was copied without its empty corner is shorter than the rows below it.
       const isShort = rows.slice(i, i + 50).some((below) => below.cells.length > cells.length);
       head = isShort && labels.has(foldedName(cells[0]!)) ? ['', ...cells] : cells;
       columns = new Set(head.slice(1).map(foldedName));
+      [unit, nextUnit] = [nextUnit, 'ms'];
     }
   }
 }
@@ -127,7 +174,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
     skipped.add(name);
     return false;
   };
-  for (const { cells, line, head } of headed(rows, labels)) {
+  for (const { cells, line, head, unit } of headed(rows, labels)) {
     const at = cells.findIndex(isName);
     const from = cells[at]!;
     if (!isSite(from)) continue;
@@ -141,8 +188,8 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
       // A column of remarks is no site.
       if (isTime(text)) ofColumns.add(to);
       const known = entries.get(keyOf(from, to));
-      if (known) known.push({ text, line });
-      else entries.set(keyOf(from, to), [{ text, line }]);
+      if (known) known.push({ text, line, unit });
+      else entries.set(keyOf(from, to), [{ text, line, unit }]);
     }
   }
   const names = new Map<string, string>();
@@ -166,8 +213,8 @@ export function roundTripsAmong(
   let problem: DecisionNote | undefined;
   const cell = (from: string, to: string): number | null => {
     let found: number | null = null;
-    for (const { text, line } of entries.get(keyOf(from, to)) ?? []) {
-      const ms = roundTripIn(text);
+    for (const { text, line, unit } of entries.get(keyOf(from, to)) ?? []) {
+      const ms = roundTripIn(text, unit);
       const parameters = { line, from, to, text: text.slice(0, 40) };
       if (typeof ms === 'string') problem ??= { kind: ms, parameters };
       else if (ms && found && ms !== found) problem ??= { kind: 'cell-twice', parameters };

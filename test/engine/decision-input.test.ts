@@ -48,6 +48,14 @@ describe('a table of round trips', () => {
         '# Latency, in ms\n\n| Source | Mumbai | Delhi | Bengaluru |\n|---|--:|--:|--:|\n| **Mumbai** | | 30 | 25 |\n| **Delhi** | 30 | | 40.5 |\n| **Bengaluru** | 25 | 40.5 | |',
       spaces:
         '           Mumbai  Delhi  Bengaluru\nMumbai     -  30  25\nDelhi      30  -  40.5\nBengaluru  25  40.5  -',
+      'spaces and an empty diagonal':
+        '           Mumbai  Delhi  Bengaluru\nMumbai             30     25\nDelhi      30             40.5\nBengaluru  25      40.5',
+      'a triangle lined up on the right':
+        'Source  Mumbai  Delhi  Bengaluru\nMumbai       0     30         25\nDelhi               0       40.5',
+      'seconds named in the corner': 'RTT (s),Mumbai,Delhi\nDelhi,0.03\nBengaluru,25 ms,0.0405',
+      'microseconds named in the title':
+        'Round trips in µs\n,Mumbai,Delhi\nDelhi,30000\nBengaluru,25000,40500',
+      'a title and a corner that only look like units': `Regions in US\n${CSV.replace('Source', 'Region(s)')}`,
       'a title, a BOM, empty rows and CRLF':
         `\uFEFFRound trips,P50\nYear,2025\n,,,\n${CSV.replace('\nDelhi', '\n\nDelhi')}Source: our probes`.replaceAll(
           '\n',
@@ -111,6 +119,14 @@ describe('a table of round trips', () => {
     expect(warnings).toEqual([
       expect.stringContaining('over 10% apart'),
       expect.stringMatching(/^Mumbai–Delhi needs at least 11.5 ms.* One way, perhaps\?$/),
+    ]);
+  });
+
+  test('warns if a header without its corner has moved round trips into the diagonal', () => {
+    const { warnings } = pasted('A\tB\tC\nB\t30\nC\t25\t40');
+    expect(warnings).toEqual([
+      expect.stringContaining('within B, 30 ms, is longer than the one to C'),
+      expect.stringContaining('within C, 40 ms, is longer than the one to B'),
     ]);
   });
 

@@ -230,6 +230,8 @@ export const en = {
       `${p.a}–${p.b} is ${p.there} ms from one end and ${p.back} ms from the other, over 10% apart. Their mean, ${p.ms} ms, is used.`,
     'faster-than-light': (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} needs at least ${p.ms} ms at the speed of light in glass. One way, perhaps?`,
+    'slow-within': (p: P<'a' | 'b' | 'within' | 'ms'>) =>
+      `The round trip within ${p.a}, ${p.within} ms, is longer than the one to ${p.b}, so at most ${p.ms} ms is used. Are the cells in the right columns, and in ms?`,
     estimated: (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,

@@ -225,6 +225,8 @@ export const hiLatn: DecideMessages = {
       `${p.a}–${p.b} ek taraf se ${p.there} ms hai aur doosri taraf se ${p.back} ms: 10% se zyada fark. Inka average, ${p.ms} ms, liya gaya hai.`,
     'faster-than-light': (p) =>
       `Fibre mein light ki speed par bhi ${p.a}–${p.b} mein kam se kam ${p.ms} ms lagte hain. Kahin yeh ek taraf ka time toh nahi?`,
+    'slow-within': (p) =>
+      `${p.a} ke andar ka round trip (${p.within} ms) ${p.b} tak ke round trip se lamba hai, isliye zyada se zyada ${p.ms} ms liya gaya hai. Kya cells sahi columns mein aur ms mein hain?`,
     estimated: (p) =>
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
