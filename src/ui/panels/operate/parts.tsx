@@ -106,7 +106,7 @@ export function NumberField(props: {
         aria-invalid={isInvalid}
         aria-describedby={isInvalid ? hint : undefined}
         value={typed ?? rounded(props.value / scale)}
-        onBlur={() => setTyped(null)}
+        onBlur={() => !isInvalid && setTyped(null)}
         onChange={({ target }) => {
           setTyped(target.value);
           const value = numberIn(target.value);
