@@ -78,7 +78,7 @@ test('Break my system opens two payments that race under QUORUM @prove', async (
   await press(page, says.break.start);
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.break.race({ who: 'Asha and Ravi' }), SLOW);
-  await press(page, `${says.open}: ${says.break.goals.violation}`);
+  await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();
   await expect(on.button({ page }, words.bar.play)).toBeVisible();
   const { run, playhead } = (await readShareLink(page)).link;
