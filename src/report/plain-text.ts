@@ -9,7 +9,11 @@ const inline = (node: ReportNode): string =>
   typeof node === 'string'
     ? node
     : node.tag === 'small'
-      ? ` [${node.children.map(inline).join('').trim()}]`
+      ? ` [${node.children
+          .map(inline)
+          .join('')
+          .trim()
+          .replace(/^\((.*)\)$/, '$1')}]`
       : node.children.map(inline).join('');
 
 /** Combining marks, such as most of Devanagari's vowel signs, take no column. */

@@ -89,12 +89,11 @@ export function adviceOf(
         unanswered,
         inconsistent,
       }))
-      // Of several that come out exactly alike, one is enough.
-      .filter((one, at, all) => at === all.findIndex((other) => isAlike(one, other)))
+      .filter((one, at, all) => !all.slice(0, at).some((better) => isAsGood(better, one)))
       .slice(0, PER_HARM),
   );
   return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
 }
 
-const isAlike = (a: Advice, b: Advice): boolean =>
-  a.unanswered === b.unanswered && a.inconsistent === b.inconsistent;
+const isAsGood = (a: Advice, b: Advice): boolean =>
+  a.unanswered <= b.unanswered && a.inconsistent <= b.inconsistent;

@@ -11,6 +11,8 @@ import type { Calm } from './calm.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
 const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
+/** A run goes on after the repair until its clients would have given up, but for no longer than this. */
+const WAIT_MAX = 180 * SECOND;
 const SPIKE = 10;
 const CRASH_EVERY = 2 * SECOND;
 const RESTART_AFTER = 2 * SECOND;
@@ -150,6 +152,8 @@ export function planBattery(given: Run): BatteryPlan {
   );
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
   const side = minorityAround(scenario, ofPeers, peers);
+  const deadlines = scenario.clients.map((client) => client.deadline);
+  const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
   /** Null stands for a run that needs no fault. An empty list is a failure that does not fit the scenario. */
   const add = (
@@ -162,7 +166,7 @@ export function planBattery(given: Run): BatteryPlan {
     const interventions = [...base.run.interventions, ...(faults ?? [])].sort(
       (a, b) => a.at - b.at,
     );
-    cases.push({ test, about, run: { ...base.run, interventions }, until: start + END });
+    cases.push({ test, about, run: { ...base.run, interventions }, until });
   };
   const ids = (some: readonly Place[]): string[] => some.map(({ id }) => id);
   add('split-brain', ids(side), other ? cutOff(scenario, side, span) : []);
@@ -189,6 +193,6 @@ export function planBattery(given: Run): BatteryPlan {
   (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {
     if (loaded) add('load', [String(1 << doublings)], null, loaded);
   });
-  const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
+  const deadline = Math.min(...deadlines);
   return { cases, ...span, hasQueues, deadline };
 }

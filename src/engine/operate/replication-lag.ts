@@ -20,7 +20,7 @@ const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(s
 
 /** Returns a test of whether a replica has all that the service's running replicas hold now. */
 function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
-  if (running[0]!.protocol.agreesBy === 'log') {
+  if (running[0]!.protocol.agreesBy !== 'versions') {
     const surviving = onSurvivingBranch(running);
     const [branch, furthest] = [branchOf(surviving[0]!), Math.max(...surviving.map(appliedBy))];
     return (replica) => (branchOf(replica) - branch || appliedBy(replica) - furthest) >= 0;

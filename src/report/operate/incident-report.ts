@@ -88,7 +88,7 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   const rows = all
     .slice(0, ROWS_MAX)
     .sort((a, b) => a.at - b.at)
-    .map(({ at, text, note }) => [moment(at), [text, note && el('small', ` ${note}`)]]);
+    .map(({ at, text, note }) => [moment(at), [text, note && el('small', ` (${note})`)]]);
   return section(
     report.timeline,
     table(report.timelineHeads, rows),
@@ -146,14 +146,18 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
     pages: [
       [
         summaryOf(w, incident),
-        incident.wrong > 0 && [causesOf(w, incident), impactOf(w, incident)],
+        incident.wrong > 0 && causesOf(w, incident),
         advice &&
           section(
             says.title,
             el('p.note', `${says.lead} ${says.asOf({ at: moment(advice.before.at) })}`),
             advised?.length ? bullets(advised) : el('p', says.none({ n: advice.reruns })),
           ),
-        section(kpis.title, table(kpis.heads, kpiRows)),
+        el(
+          'div.columns',
+          incident.wrong > 0 && impactOf(w, incident),
+          section(kpis.title, table(kpis.heads, kpiRows)),
+        ),
         incident.events.length + incident.alerts.length + incident.wrong > 0 &&
           timelineOf(w, incident),
         facts.link !== null &&
