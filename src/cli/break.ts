@@ -1,6 +1,6 @@
 /** `swarm --scenario`: searches one given system for the fewest faults that harm it. */
 import { BREAK_RUNS, GOALS } from '../engine/internal.ts';
-import type { Goal } from '../engine/internal.ts';
+import type { BreakGoal } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { findingLines } from '../report/operate/wording.ts';
 import { linkTo } from '../share/link-to.ts';
@@ -33,7 +33,7 @@ export async function breakScenario(
   const runs = integerOption(cli, '--runs', values.runs ?? String(BREAK_RUNS), 1, RUNS_MAX);
   const from = integerOption(cli, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
   const goals =
-    values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as Goal];
+    values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as BreakGoal];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(

@@ -18,7 +18,7 @@ import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
 
-export interface Chosen {
+export interface ChosenRun {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly end: Micros;
@@ -26,7 +26,7 @@ export interface Chosen {
   readonly warnings: readonly Warning[];
 }
 
-export function chosenRun(what: string, options: SimulateOptions, words: CliWords): Chosen {
+export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
   // With `--strategy`, leave the mode to the strategy, unless `--mode` is also given.

@@ -12,7 +12,7 @@ import { KPI_NAMES, incidentReport } from '../report/operate/incident-report.ts'
 import type { Wording } from '../report/operate/wording.ts';
 import { plainTextOf } from '../report/plain-text.ts';
 import { linkTo } from '../share/link-to.ts';
-import type { Chosen } from './chosen-run.ts';
+import type { ChosenRun } from './chosen-run.ts';
 import type { SimulateOptions } from './options.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
@@ -27,7 +27,7 @@ export const wordingIn = (language: Language): Wording => ({
   },
 });
 
-export const setupOf = ({ name }: Wording, { run, scenario }: Chosen): string =>
+export const setupOf = ({ name }: Wording, { run, scenario }: ChosenRun): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
 
 export const inMs = (micros: Micros | null): number | null =>
@@ -82,7 +82,11 @@ function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
   };
 }
 
-export async function incidentOutput(chosen: Chosen, options: SimulateOptions, report: RunReport) {
+export async function incidentOutput(
+  chosen: ChosenRun,
+  options: SimulateOptions,
+  report: RunReport,
+) {
   const { run, scenario, end: until } = chosen;
   const w = wordingIn(options.language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];

@@ -7,7 +7,7 @@ import { runText } from '../history-io/run-histories.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { chosenRun, json, printed } from './chosen-run.ts';
-import type { Chosen } from './chosen-run.ts';
+import type { ChosenRun } from './chosen-run.ts';
 import { incidentOutput } from './incident.ts';
 import { findingWarnings } from './findings-text.ts';
 import { simulateOptions, simulateUsage } from './options.ts';
@@ -68,7 +68,7 @@ function listed(scenario: Scenario): object {
 }
 
 function simulateOne(
-  { run, end, readings }: Chosen,
+  { run, end, readings }: ChosenRun,
   options: SimulateOptions,
   words: CliWords,
 ): RunReport {

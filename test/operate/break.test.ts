@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { sidesOf, strandedSites } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import { isServed } from '../../src/engine/internal.ts';
-import type { Finding, Goal } from '../../src/engine/internal.ts';
+import type { Finding, BreakGoal } from '../../src/engine/internal.ts';
 import { searchForBreak } from '../../src/engine/operate/break.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { runOf, simulated } from '../engine/runs.ts';
 
 const RUNS = process.env['PROVE'] ? 200 : 30;
-const search = (run: Partial<Run>, goal: Goal) =>
+const search = (run: Partial<Run>, goal: BreakGoal) =>
   [...searchForBreak({ run: runOf(run), goal, runs: RUNS })].at(-1)!;
 
 function replayed(found: Finding | null) {

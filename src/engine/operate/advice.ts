@@ -5,7 +5,7 @@ import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import type { Incident } from './incident.ts';
 
-export interface Alternative {
+export interface Rerun {
   readonly kind: 'mode' | 'level' | 'strategy' | 'no-bug';
   readonly id: string;
   readonly run: Run;
@@ -13,7 +13,7 @@ export interface Alternative {
 
 export type Harm = 'unanswered' | 'inconsistent';
 
-export interface Advice extends Alternative, Readonly<Record<Harm, number>> {
+export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
 }
 
@@ -36,7 +36,7 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   const setsLevels = Object.values(strategies).some((own) =>
     own.some(({ path }) => paths('write').includes(path)),
   );
-  const all: Alternative[] = [
+  const all: Rerun[] = [
     ...modes
       .filter((mode) => mode !== tunable && switchable.some((id) => services[id]!.mode !== mode))
       .map((id) => ({ kind: 'mode' as const, id, run: { ...run, mode: id, settings: plain } })),
@@ -66,7 +66,7 @@ const PER_HARM = 2;
 /** The alternatives that lessen a harm and break no guarantee, best first. `results` is null for an invalid one. */
 export function adviceOf(
   incident: Incident,
-  alternatives: readonly Alternative[],
+  alternatives: readonly Rerun[],
   results: readonly (Incident | null | undefined)[],
 ): Advice[] {
   const sound = alternatives.flatMap((alternative, at) => {

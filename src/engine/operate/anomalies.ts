@@ -9,11 +9,11 @@ import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { resolveService } from '../scenario/presets.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
-import type { Anomaly } from './classes.ts';
+import type { AnswerAnomaly } from './classes.ts';
 import type { Watch } from './watch.ts';
 
 export interface WrongAnswer {
-  readonly anomaly: Anomaly;
+  readonly anomaly: AnswerAnomaly;
   /** The guarantee that rules it out; null if none does. */
   readonly breaks: string | null;
 }
@@ -43,7 +43,7 @@ export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
     linearizable.has(serviceOf(id)) ? 'linearizable' : promised('linearizable');
 
   const wrong = new Map<OperationId, WrongAnswer>();
-  const add = (id: OperationId, anomaly: Anomaly, breaks: string | null): void => {
+  const add = (id: OperationId, anomaly: AnswerAnomaly, breaks: string | null): void => {
     const known = wrong.get(id);
     if (simulation.operation(id) && (!known || (breaks && !known.breaks)))
       wrong.set(id, { anomaly, breaks });

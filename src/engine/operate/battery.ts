@@ -6,7 +6,14 @@ import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/fai
 import type { FailureSpan, Place } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { typicalOf } from '../scenario/typical.ts';
-import { calmOf, phonesOf, requestOf, trafficStartOf, withFields, withSettings } from './calm.ts';
+import {
+  calmOf,
+  phonesOf,
+  phoneRequestOf,
+  trafficStartOf,
+  withFields,
+  resolvedWith,
+} from './calm.ts';
 import type { Calm } from './calm.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
@@ -37,13 +44,13 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   const crowded =
     scenario.crowd &&
     scenario.crowd.size < CROWD &&
-    withSettings(run, [{ path: 'crowd.size', value: CROWD }]);
+    resolvedWith(run, [{ path: 'crowd.size', value: CROWD }]);
   if (crowded) return crowded;
   const phones = phonesOf(scenario).slice(0, PHONES_MAX);
   const interventions = Array.from({ length: END / SECOND - 4 }, (_, second) =>
     phones.map((phone, turn) => {
       const at = start + (second + 2) * SECOND + (turn + 1) * 200_000;
-      return requestOf(scenario, phone, at, (second + turn) % 2 === 0);
+      return phoneRequestOf(scenario, phone, at, (second + turn) % 2 === 0);
     }),
   ).flat();
   return { scenario, run: { ...run, interventions } };
@@ -52,7 +59,7 @@ function withTraffic(calm: Calm, start: Micros): Calm {
 /** The same run with `times` the requests: more clients, or else shorter gaps. Null past the limits. */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
-  if (crowd?.size) return withSettings(run, [{ path: 'crowd.size', value: times * crowd.size }]);
+  if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
   const loaded = clients.filter(({ workload }) => workload);
   if (loaded.length === 0) return null;
   const twins = Array.from({ length: times - 1 }, (_, n) =>

@@ -5,9 +5,9 @@ import { cutOff, placesIn } from '../scenario/failures.ts';
 import type { FailureSpan } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { Dice } from '../swarm/dice.ts';
-import { calmOf, phonesOf, requestOf, trafficStartOf, withSettings } from './calm.ts';
+import { calmOf, phonesOf, phoneRequestOf, trafficStartOf, resolvedWith } from './calm.ts';
 import { OUTAGE } from './goals.ts';
-import type { BreakProgress, BreakQuestion, Fault, Finding, Goal } from './goals.ts';
+import type { BreakProgress, BreakQuestion, Fault, Finding, BreakGoal } from './goals.ts';
 import { incidentOf } from './incident.ts';
 import type { Incident } from './incident.ts';
 import { Watch } from './watch.ts';
@@ -54,7 +54,7 @@ const between = (dice: Dice, min: Micros, max: Micros): Micros =>
 function drawFaults(
   dice: Dice,
   scenario: Scenario,
-  goal: Goal,
+  goal: BreakGoal,
   span: FailureSpan,
   most: number,
 ): Fault[] {
@@ -96,7 +96,7 @@ function drawFaults(
 function drawRequests(
   dice: Dice,
   scenario: Scenario,
-  goal: Goal,
+  goal: BreakGoal,
   span: FailureSpan,
 ): Intervention[] {
   const { from } = span;
@@ -113,11 +113,19 @@ function drawRequests(
       ? [from + 5 * GRAIN, from + 5 * GRAIN + OUTAGE]
       : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
   return times.flatMap((at) =>
-    phones.map((phone) => requestOf(scenario, phone, at, goal === 'outage' || dice.chance(75))),
+    phones.map((phone) =>
+      phoneRequestOf(scenario, phone, at, goal === 'outage' || dice.chance(75)),
+    ),
   );
 }
 
-function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start: Micros): Trial {
+function draw(
+  scenario: Scenario,
+  goal: BreakGoal,
+  seed: number,
+  most: number,
+  start: Micros,
+): Trial {
   const dice = new Dice(seed);
   const from = start + between(dice, FIRST, LAST_START);
   const span = { from, to: from + (goal === 'outage' ? LONGEST : between(dice, SECOND, LONGEST)) };
@@ -125,7 +133,7 @@ function draw(scenario: Scenario, goal: Goal, seed: number, most: number, start:
   return { seed, faults, requests: drawRequests(dice, scenario, goal, span) };
 }
 
-const REACHED: Record<Goal, (incident: Incident) => boolean> = {
+const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
   violation: ({ violations, breached, broken }) =>
     violations > 0 || broken.length > 0 || breached.some(({ name }) => name === 'not-below-zero'),
   'lost-write': ({ kpis }) => kpis.lostWrites! > 0,
@@ -173,7 +181,7 @@ export function* searchForBreak({
   const quiet =
     meet &&
     withTraffic.scenario.crowd?.size &&
-    withSettings(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
+    resolvedWith(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
   const until = start + END;

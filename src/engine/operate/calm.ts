@@ -12,7 +12,7 @@ export interface Calm {
 }
 
 /** Null if the settings make the run invalid. */
-export function withSettings(run: Run, settings: readonly Setting[]): Calm | null {
+export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | null {
   const others = run.settings.filter(({ path }) => settings.every((one) => one.path !== path));
   const changed = { ...run, settings: [...others, ...settings] };
   const scenario = resolveScenario(changed);
@@ -22,7 +22,7 @@ export function withSettings(run: Run, settings: readonly Setting[]): Calm | nul
 /** The run on a copy of its scenario with these fields replaced. Null if that is invalid. */
 export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
   const scenario = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
-  return withSettings({ ...run, scenario: { ...scenario, ...fields } }, []);
+  return resolvedWith({ ...run, scenario: { ...scenario, ...fields } }, []);
 }
 
 const OFF_MAX = 32;
@@ -37,7 +37,7 @@ export function calmOf(given: Run): Calm {
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
   // Settings keep the link short and the system's page, but a run has room for only so many.
-  if (off.length <= OFF_MAX) return withSettings(run, off)!;
+  if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
   return withFields({ ...run, settings }, { timeline: disabled })!;
@@ -48,7 +48,7 @@ export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
 /** A read of the phone's key, or the smallest write that its kind of data takes, if it takes any. */
-export function requestOf(
+export function phoneRequestOf(
   scenario: Scenario,
   { id: client, key = '', service: name, onlyReads }: ClientSettings,
   at: Micros,

@@ -32,10 +32,10 @@ export const UNANSWERED = {
   limit: 'settings',
   unknown: 'unexplained',
 } as const satisfies Record<string, IncidentClass>;
-export type Reason = keyof typeof UNANSWERED;
+export type UnansweredReason = keyof typeof UNANSWERED;
 
 /** What was wrong with an answer. It is a bug if a guarantee rules it out, and else the price of availability. */
-export type Anomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
+export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
 
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];

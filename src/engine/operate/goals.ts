@@ -4,7 +4,7 @@ import type { Run } from '../scenario/types.ts';
 import type { Incident, TimedRun } from './incident.ts';
 
 export const GOALS = ['violation', 'lost-write', 'outage'] as const;
-export type Goal = (typeof GOALS)[number];
+export type BreakGoal = (typeof GOALS)[number];
 
 /** An outage must last this long, so that an ordinary failover is none. */
 export const OUTAGE: Micros = 3_000_000;
@@ -12,7 +12,7 @@ export const BREAK_RUNS = 200;
 
 export interface BreakQuestion {
   readonly run: Run;
-  readonly goal: Goal;
+  readonly goal: BreakGoal;
   readonly runs: number;
   /** The first seed. */
   readonly from?: number;

@@ -11,7 +11,7 @@ import type { Alert } from './alerts.ts';
 import { anomaliesOf } from './anomalies.ts';
 import type { WrongAnswer } from './anomalies.ts';
 import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
-import type { Anomaly, IncidentClass, Reason } from './classes.ts';
+import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
 import { THRESHOLDS } from './targets.ts';
 import type { Kpis, Thresholds } from './targets.ts';
 import { whyWithinReach } from './unanswered.ts';
@@ -20,7 +20,7 @@ import { Watch } from './watch.ts';
 /** The requests that went wrong for one reason. */
 export interface Cause {
   readonly class: IncidentClass;
-  readonly reason: Reason | Anomaly;
+  readonly reason: UnansweredReason | AnswerAnomaly;
   count: number;
   /** When the first of them was sent, and by whom. */
   readonly first: Micros;
@@ -160,7 +160,7 @@ function causesOf(
       ? found.anomaly
       : (outOfReach.get(one.id) ?? whyWithinReach(watch, one));
     const ofAnswer = found?.breaks ? 'bug' : 'chosen-availability';
-    const kind = isOfAnswer ? ofAnswer : UNANSWERED[reason as Reason];
+    const kind = isOfAnswer ? ofAnswer : UNANSWERED[reason as UnansweredReason];
     const cause = causes.get(`${kind} ${reason}`) ?? {
       class: kind,
       reason,

@@ -40,7 +40,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
   };
 }
 
-export class ReplicationLag {
+export class LagSampler {
   private readonly targets = new Map<number, { protocol: string; list: Target[] }>();
   private hintedSince = new Map<number, Micros>();
 

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key } from '../model.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import type { Reason } from './classes.ts';
+import type { UnansweredReason } from './classes.ts';
 import type { Connectivity, Epoch } from './connectivity.ts';
 import type { Evidence, Mishap } from './evidence.ts';
 import type { Suspicions } from './suspicions.ts';
@@ -32,7 +32,7 @@ function lackOf(
   slot: Slot,
   key: Key,
   isRead: boolean,
-): Reason | null {
+): UnansweredReason | null {
   const { name, slots } = connectivity.world.services[connectivity.world.slots[slot]!.service]!;
   const reached = slots.filter((other) => connectivity.reaches(epoch, slot, other));
   const leaders = epoch.leaders.filter((leader) => slots.includes(leader));
@@ -49,7 +49,7 @@ function lackOf(
 }
 
 /** The reasons that depend on who could reach whom while the client waited; null if all was within reach. */
-export function whyOutOfReach(watched: Watched, record: OperationRecord): Reason | null {
+export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
   const { op, reply, place } = record;
@@ -84,7 +84,7 @@ const QUEUE_SHARE = 0.1;
 const AFTER_LOSS = 2_000_000;
 
 /** The reason for a request whose replica could reach all that it needed. Later events may supply the evidence. */
-export function whyWithinReach(watched: Watched, record: OperationRecord): Reason {
+export function whyWithinReach(watched: Watched, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
   const { mishaps, calls, activeUntil } = evidence.of(record.id);

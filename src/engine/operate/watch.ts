@@ -8,16 +8,16 @@ import { Audit, hasAccounts } from '../scenario/audit.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run } from '../scenario/types.ts';
-import type { Reason } from './classes.ts';
+import type { UnansweredReason } from './classes.ts';
 import { Connectivity } from './connectivity.ts';
 import { Evidence } from './evidence.ts';
-import { ReplicationLag } from './replication-lag.ts';
+import { LagSampler } from './replication-lag.ts';
 import { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
 import { whyOutOfReach } from './unanswered.ts';
 
 /** The state of the run at a whole multiple of `TICK`. */
-export interface Tick {
+export interface TickSample {
   /** The greatest replication lag, as of the last whole second. */
   readonly lag: Micros;
   /** By service: the longest time that an input would wait in a queue of its hosts. */
@@ -28,15 +28,15 @@ export interface Tick {
 
 export class Watch {
   readonly simulation: Simulation;
-  readonly ticks: Tick[] = [{ lag: 0, backlog: [], isSlowed: false }];
+  readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
   /** The unanswered requests whose replica could not reach something that it needed. */
-  readonly outOfReach = new Map<OperationId, Reason>();
+  readonly outOfReach = new Map<OperationId, UnansweredReason>();
   connectivity!: Connectivity;
   suspicions!: Suspicions;
   evidence!: Evidence;
   leadership!: LeadershipMeter;
   audit: Audit | null = null;
-  private readonly lag = new ReplicationLag();
+  private readonly lag = new LagSampler();
   private open: OperationId[] = [];
   private seen = 0;
 
@@ -82,7 +82,7 @@ export class Watch {
     });
   }
 
-  private sample(now: Micros): Tick {
+  private sample(now: Micros): TickSample {
     const { scenario, replicas, queues, faults } = this.simulation;
     const services = this.connectivity.world.services.map(({ slots }) =>
       slots.map((at) => replicas[at]!),

@@ -7,6 +7,8 @@ import type { Report, ReportElement } from '../report.ts';
 import { adviceText, eventOf, guaranteeLines, kpiText, namesOf, someOf } from './wording.ts';
 import type { Wording } from './wording.ts';
 
+const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
+
 export function summaryOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes } = w.says;
   const { requests, wrong } = incident;
@@ -45,7 +47,7 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
 
 export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   const rows = sites.map(({ site, requests, unanswered, inconsistent, longestOutage }) => [
-    [w.name('place', site), el('small', ` ${w.says.report.requests({ n: requests })}`)],
+    [w.name('place', site), el('small', ` ${unbroken(w.says.report.requests({ n: requests }))}`)],
     ...[unanswered, inconsistent].map((n) => el(n > 0 ? 'td.bad' : 'td', count(n))),
     longestOutage > 0 ? duration(longestOutage) : '—',
   ]);
@@ -105,7 +107,7 @@ export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, ta
   return el(
     isMet ? 'td.good' : 'td.bad',
     el('b', kpiText(name, value)),
-    el('small', ` ${verdict}`),
+    el('small', ` ${unbroken(verdict)}`),
   );
 }
 

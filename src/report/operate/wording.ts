@@ -3,7 +3,7 @@ import { parseSetPath } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
 import { KPIS, repairsFault, worstSiteOf } from '../../engine/internal.ts';
 import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../engine/internal.ts';
-import type { ChecklistAnswer, Goal, HostSuspicion } from '../../engine/internal.ts';
+import type { ChecklistAnswer, BreakGoal, HostSuspicion } from '../../engine/internal.ts';
 import type { Incident, KpiName } from '../../engine/internal.ts';
 import { count, duration, list, moment } from '../../i18n/format.ts';
 import { nameOrId } from '../../i18n/names.ts';
@@ -146,7 +146,7 @@ export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAns
   (['no', 'unknown'] as const).find((is) => answers.some(({ answer }) => answer === is)) ?? 'yes';
 
 /** The result of a search so far: its headline, the faults, and what they cause. */
-export function findingLines(w: Wording, goal: Goal, { tried, found, isOver }: BreakProgress) {
+export function findingLines(w: Wording, goal: BreakGoal, { tried, found, isOver }: BreakProgress) {
   const { break: says, events, report } = w.says;
   if (!found) return [(isOver ? says.none : says.searching)({ n: tried })];
   const { faults, incident } = found;

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
-import type { Alternative, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
+import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
 import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
 import { openWatcher, startTasks } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
@@ -27,7 +27,7 @@ export interface OperateState {
   readonly advice: {
     readonly run: Run;
     readonly before: Incident;
-    readonly others: readonly Alternative[];
+    readonly others: readonly Rerun[];
     readonly incidents: Incidents;
   } | null;
   readonly battery: {

@@ -6,7 +6,7 @@ import { KPI_NAMES, kpiCell } from '../../../report/operate/incident-report.ts';
 import { suspicionText } from '../../../report/operate/wording.ts';
 import type { Wording } from '../../../report/operate/wording.ts';
 import { rendered } from '../../base/report.tsx';
-import { NumberField } from './parts.tsx';
+import { LimitField } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 const UNITS = {
@@ -24,7 +24,7 @@ export function MonitorView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { incident } = live;
   const threshold = (name: keyof typeof thresholds, label: string) => (
-    <NumberField
+    <LimitField
       w={w}
       label={label}
       unit={name === 'window' ? 'time' : UNITS[name]}
@@ -186,7 +186,7 @@ function Kpis(props: ViewProps & { readonly incident: Incident }) {
               <th scope="row">{says.names[name]}</th>
               {rendered(kpiCell(w, name, incident, targets))}
               <td>
-                <NumberField
+                <LimitField
                   w={w}
                   label={`${says.heads[2]}: ${says.names[name]}`}
                   unit={KPIS[name]}

@@ -82,7 +82,7 @@ const UNITS = {
 } as const;
 
 /** Takes a decimal comma and the unit's sign. Anything else that is no number in range is marked, and changes nothing. */
-export function NumberField(props: {
+export function LimitField(props: {
   readonly w: Wording;
   readonly label: string;
   readonly unit: keyof typeof UNITS;
