@@ -60,11 +60,14 @@ it('irctc has its four strategies in one grid, and only AP sells a berth twice',
 
 it('any three of irctc’s strategies stand side by side', async () => {
   const user = userEvent.setup();
-  const { eventually } = await open('irctc', 9);
+  const { house, eventually } = await open('irctc', 9);
+  // Until the system's record has loaded, the three modes would be compared.
+  await button('Compare all');
   await user.click(await button('Side by side'));
-  await eventually(() => screen.getAllByLabelText('Scoreboard: Room'));
-  await user.click(await button('One more system'));
-  const board = (name: string) => textOf(screen.getAllByLabelText(`Scoreboard: ${name}`)[0]!);
+  // Queries by role or label are too slow to poll on three runs.
+  const labelled = (label: string) =>
+    document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;
+  const board = (name: string) => textOf(labelled(`Scoreboard: ${name}`));
   const SCORES: Record<string, RegExp> = {
     CP: /60 berths 60Sold twice.* 0, passedHad to retry 1\d\d/,
     Room: /60 berths 60Sold twice.* 0, passedHad to retry 0/,
@@ -72,12 +75,20 @@ it('any three of irctc’s strategies stand side by side', async () => {
     AP: /60 berths [67]\dSold twice.* \d+, failed/,
   };
   const shown = ['CP', 'Room', 'Split'];
-  const expectShown = () =>
-    eventually(() => shown.forEach((name) => expect(board(name)).toMatch(SCORES[name]!)));
+  const expectShown = () => {
+    const { app } = house.theatre;
+    house.settle();
+    house.until(() =>
+      [app, ...app.comparedApps()].every(({ store }) => !store.getState().replaying),
+    );
+    return eventually(() =>
+      shown.forEach((name) => expect(board(name), name).toMatch(SCORES[name]!)),
+    );
+  };
   await expectShown();
   let spare = 'AP';
   for (const lane of [2, 1, 0]) {
-    const select = screen.getAllByLabelText(`Mode of system ${lane + 1}`)[0]!;
+    const select = labelled(`Mode of system ${lane + 1}`);
     await user.selectOptions(
       select,
       within(select).getByRole('option', { name: new RegExp(`^${spare}`) }),
