@@ -42,9 +42,10 @@ export async function breakScenario(
     (n) => w.says.battery.progress({ n, of: goals.length * runs }),
   );
   const results = goals.map((goal, at) => ({ goal, ...progress[at]!.at(-1)! }));
-  const findings = results.map(({ goal, tried, found }) => ({
+  const findings = results.map(({ goal, tried, found, isUntested }) => ({
     goal,
     runs: tried,
+    ...(isUntested && { untested: true }),
     found: found && {
       seed: found.run.seed,
       faults: found.faults.map(({ kind, target, ...span }) => ({

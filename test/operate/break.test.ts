@@ -4,6 +4,8 @@ import type { Run, Scenario } from '../../src/engine/index.ts';
 import { isServed } from '../../src/engine/internal.ts';
 import type { Finding, BreakGoal } from '../../src/engine/internal.ts';
 import { searchForBreak } from '../../src/engine/operate/break.ts';
+import { en } from '../../src/i18n/operate/en.ts';
+import { findingLines } from '../../src/report/operate/wording.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { runOf, simulated } from '../engine/runs.ts';
@@ -66,6 +68,15 @@ describe('Break my system', { timeout: 600_000 }, () => {
 
   test('finds no violation under CP, and says in how many runs', () => {
     expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
+  });
+
+  test('says that nothing was tested if no client makes a request', () => {
+    const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
+    const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
+    const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
+    const last = [...searchForBreak({ run, goal: 'violation', runs: 2 })].at(-1)!;
+    const lines = findingLines({ says: en, name: (__, id) => id }, 'violation', last);
+    expect(lines).toEqual([expect.stringContaining('no requests')]);
   });
 
   test('finds the partition in which an injected bug breaks CP', () => {

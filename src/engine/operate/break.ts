@@ -194,7 +194,12 @@ export function* searchForBreak({
   });
   const incidentIn = (trial: Trial): Incident =>
     incidentOf(new Watch(runOf(trial)).runUntil(until));
-  const holds = (trial: Trial): boolean => REACHED[goal](incidentIn(trial));
+  let hadRequests = false;
+  const holds = (trial: Trial): boolean => {
+    const incident = incidentIn(trial);
+    hadRequests ||= incident.requests > 0;
+    return REACHED[goal](incident);
+  };
   let found: Finding | null = null;
   for (let tried = 1; tried <= runs; tried++) {
     const most: number = found ? found.faults.length - 1 : Infinity;
@@ -212,7 +217,7 @@ export function* searchForBreak({
       found = { run: runOf(trial), until, moment, faults, requests: requests.length, incident };
     }
     const isOver = tried === runs || found?.faults.length === 0;
-    yield { tried, found, isOver };
+    yield { tried, found, isOver, ...(isOver && !hadRequests && { isUntested: true }) };
     if (isOver) return;
   }
 }

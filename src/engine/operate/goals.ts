@@ -40,4 +40,6 @@ export interface BreakProgress {
   /** The smallest so far. */
   readonly found: Finding | null;
   readonly isOver: boolean;
+  /** Set if no run had a request, so that finding nothing says nothing. */
+  readonly isUntested?: true;
 }

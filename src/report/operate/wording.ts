@@ -146,8 +146,10 @@ export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAns
   (['no', 'unknown'] as const).find((is) => answers.some(({ answer }) => answer === is)) ?? 'yes';
 
 /** The result of a search so far: its headline, the faults, and what they cause. */
-export function findingLines(w: Wording, goal: BreakGoal, { tried, found, isOver }: BreakProgress) {
+export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
+  const { tried, found, isOver, isUntested } = progress;
   const { break: says, events, report } = w.says;
+  if (!found && isUntested) return [w.says.battery.untested];
   if (!found) return [(isOver ? says.none : says.searching)({ n: tried })];
   const { faults, incident } = found;
   const { firstViolation, causes, sites, kpis, broken } = incident;
