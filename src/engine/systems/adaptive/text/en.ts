@@ -108,7 +108,7 @@ export const text = {
   'reading.double-spends': 'Double spends',
 
   // Map and phones.
-  'cut.delhi-unheard': 'Nobody hears Delhi',
+  'cut.delhi-unheard': 'Delhi’s outgoing traffic',
   'value.shop.price': '₹#',
   'read.shop.price': 'Look up',
   'write.shop.price': 'Set ₹#',

@@ -114,7 +114,7 @@ export const text = {
   'reading.double-spends': 'Double spends',
 
   // Map and phones.
-  'cut.delhi-unheard': 'Delhi ki koi nahi sunta',
+  'cut.delhi-unheard': 'Delhi se jaane wala traffic',
   'value.shop.price': '₹#',
   'read.shop.price': 'Daam dekhiye',
   'write.shop.price': '₹# kijiye',

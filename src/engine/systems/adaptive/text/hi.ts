@@ -107,7 +107,7 @@ export const text = {
   'reading.double-spends': 'Double spend',
 
   // Map and phones.
-  'cut.delhi-unheard': 'दिल्ली की कोई नहीं सुनता',
+  'cut.delhi-unheard': 'दिल्ली से जाने वाला ट्रैफ़िक',
   'value.shop.price': '₹#',
   'read.shop.price': 'दाम देखिए',
   'write.shop.price': '₹# कीजिए',

@@ -109,5 +109,5 @@ export const text = {
   'person.buyer-#': 'Buyer #',
   'person.account-#': 'Payer #',
   'person.account-0': 'Divya',
-  'cut.delhi-off': 'Delhi cut off',
+  'cut.delhi-off': 'Delhi',
 };

@@ -115,5 +115,5 @@ export const text = {
   'person.buyer-#': 'Khareedaar #',
   'person.account-#': 'Customer #',
   'person.account-0': 'Divya',
-  'cut.delhi-off': 'Delhi kata hai',
+  'cut.delhi-off': 'Delhi',
 };

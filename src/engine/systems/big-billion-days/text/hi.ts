@@ -100,5 +100,5 @@ export const text = {
   'person.buyer-#': 'ख़रीदार #',
   'person.account-#': 'ग्राहक #',
   'person.account-0': 'दिव्या',
-  'cut.delhi-off': 'दिल्ली कटा है',
+  'cut.delhi-off': 'दिल्ली',
 };

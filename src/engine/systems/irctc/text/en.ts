@@ -89,7 +89,7 @@ export const text = {
   'person.from-mumbai-#': 'Passenger # in Mumbai',
   'person.from-kolkata-#': 'Passenger # in Kolkata',
   'person.from-chennai-#': 'Passenger # in Chennai',
-  'cut.mumbai-off': 'Mumbai cut off',
-  'cut.delhi-off': 'Delhi cut off',
-  'cut.one-line': 'Only Mumbai–Delhi cut',
+  'cut.mumbai-off': 'Mumbai',
+  'cut.delhi-off': 'Delhi',
+  'cut.one-line': 'Mumbai–Delhi',
 };

@@ -90,7 +90,7 @@ export const text = {
   'person.from-mumbai-#': 'Mumbai ka yatri #',
   'person.from-kolkata-#': 'Kolkata ka yatri #',
   'person.from-chennai-#': 'Chennai ka yatri #',
-  'cut.mumbai-off': 'Mumbai kata hai',
-  'cut.delhi-off': 'Delhi kata hai',
-  'cut.one-line': 'Sirf Mumbai–Delhi cable kati hai',
+  'cut.mumbai-off': 'Mumbai',
+  'cut.delhi-off': 'Delhi',
+  'cut.one-line': 'Mumbai–Delhi',
 };

@@ -87,7 +87,7 @@ export const text = {
   'person.from-mumbai-#': 'मुंबई का यात्री #',
   'person.from-kolkata-#': 'कोलकाता का यात्री #',
   'person.from-chennai-#': 'चेन्नई का यात्री #',
-  'cut.mumbai-off': 'मुंबई कटा है',
-  'cut.delhi-off': 'दिल्ली कटा है',
-  'cut.one-line': 'सिर्फ़ मुंबई–दिल्ली केबल कटी है',
+  'cut.mumbai-off': 'मुंबई',
+  'cut.delhi-off': 'दिल्ली',
+  'cut.one-line': 'मुंबई–दिल्ली',
 };
