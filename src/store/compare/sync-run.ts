@@ -2,7 +2,7 @@
  * Applies changes of the main run to a compared run. Interventions, topology, workload and seed are shared; the
  * mode and service settings are per run.
  */
-import { isSameRunPart } from '../../engine/index.ts';
+import { STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
@@ -18,12 +18,17 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
+  // A strategy that sets the two runs apart is what is being compared.
+  const isCompared = (path: string): boolean =>
+    path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
     [...before, ...now]
       .map(({ path }) => path)
       .filter(
         (path) =>
-          !isPerRunSetting(path) && !isSameRunPart(valueOf(before, path), valueOf(now, path)),
+          !isPerRunSetting(path) &&
+          !isCompared(path) &&
+          !isSameRunPart(valueOf(before, path), valueOf(now, path)),
       ),
   );
   if (paths.size === 0) return own;

@@ -44,6 +44,12 @@ const hasTraffic = ({ scenario, slice }: State): boolean =>
 const hasWaitingRoom = ({ slice: { congestion } }: State): boolean =>
   congestion !== undefined && congestion.rate + congestion.waiting > 0;
 
+function OpenWaitingRoom() {
+  const isOpen = useApp(hasWaitingRoom);
+  const part = useLazy(isOpen ? loadWaitingRoom : null);
+  return isOpen && part && <part.WaitingRoomBox />;
+}
+
 const WIDE_VIEWPORT = { width: 704, height: 624 };
 
 /** Selects the state that the map renders, which changes far less often than the store. */
@@ -84,8 +90,6 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
-  const isRoomOpen = useApp(hasWaitingRoom);
-  const waiting = useLazy(isRoomOpen ? loadWaitingRoom : null);
   const atlas = useAtlas(state.scenario);
   const hold = (drawing: boolean): void => {
     screen.setState({ drawing });
@@ -151,7 +155,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
-      {isRoomOpen && waiting && <waiting.WaitingRoomBox />}
+      <OpenWaitingRoom />
       {state.openingStep === null && <SignsNote short={phone || room} />}
       {state.openingStep === null && <LegendButton />}
     </div>
