@@ -137,7 +137,7 @@ function aligned(rows: readonly (readonly string[])[]): string {
 }
 
 function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoints | null): string {
-  const { plan, cells, recommendation, runs } = outcome;
+  const { plan, cells, runs } = outcome;
   const { headline, why, details } = recommendationText(text, outcome);
   const grid = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
@@ -159,14 +159,21 @@ function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoin
       safe,
       available,
       quick,
-      aligned(stepRows(text, recommendation)),
+      aligned(stepRows(text, outcome)),
       stepNotes(text, outcome),
     ],
-    [text.grid.title, aligned([['', ...levels], ...grid]), text.grid.key, gridNotes(text, plan)],
+    [
+      text.grid.title,
+      text.grid.worstCity,
+      aligned([['', ...levels], ...grid]),
+      text.grid.key,
+      gridNotes(text, plan, cells),
+    ],
     ...(load ? [[text.load.title, aligned([load.head, ...load.rows])]] : []),
     [
       `${text.rupees.title} (${text.rupees.assumed})`,
       aligned([year.head, ...year.rows]),
+      text.rupees.weighted,
       ...year.breakEvens,
     ],
   ];

@@ -28,6 +28,7 @@ test('the report keeps names as text, and its command gives a cell for each leve
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toContain('Choose Raft');
+  expect(html).toMatch(/worst city’s alone.*[01]\/2\sserved/s);
   const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');
   const result = JSON.parse((await command([...repeated, '--json'])).stdout);
   expect(result).toMatchObject({ recommended: 'RAFT', sites: [{ id: FORMULA }, { id: MARKUP }] });

@@ -101,10 +101,15 @@ export const en = {
     title: 'Every level under every failure',
     lead: 'Press a cell for its cities and its run.',
     availability: 'availability in the worst city',
-    p99: 'p99 of a write',
+    p99: 'p99 of a write, or cities served',
+    worstCity:
+      'Each percentage is the worst city’s alone; the others may keep working. Under 50%, a cell counts the cities still served, which get at least half their answers.',
+    served: (p: { n: number; of: number }) => `${p.n}/${p.of} served`,
+    whyLost: (p: { n: number }) =>
+      `Lost writes are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. They need no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
     lostMark: 'confirmed writes lost',
     lost: (p: P<'lost'>) => `${p.lost} lost`,
-    key: 'Each cell: availability in the worst city · p99 of a write · confirmed writes lost in all its runs.',
+    key: 'Each cell: availability in the worst city · p99 of a write, or cities served · confirmed writes lost in all its runs.',
     leader: (p: P<'name'>) => `Raft is led from ${p.name}, which makes the mean write shortest.`,
     noPairs: 'Pairs apart were not run, and their hours count as calm.',
   },
@@ -149,6 +154,8 @@ export const en = {
       `${p.level} is cheaper than ${p.than} ${p.more ? 'once cities are cut off more' : 'while cities are cut off less'} than ${p.hours} a year.`,
     always: (p: P<'level' | 'than'> & { cheaper: boolean }) =>
       `${p.level} ${p.cheaper ? 'is cheaper than' : 'costs at least as much as'} ${p.than}, however long cities are cut off.`,
+    weighted:
+      'Each failure counts by its hours a year, so a few writes lost with no failure can cost more than many lost in a rare one.',
     struck: 'It was struck out in step 1.',
     assumed: 'assumed',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',

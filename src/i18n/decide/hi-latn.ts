@@ -95,10 +95,15 @@ export const hiLatn: DecideMessages = {
     title: 'Har level, har failure mein',
     lead: 'Shehron ka haal aur run dekhne ke liye cell dabaiye.',
     availability: 'sabse bure shehar ki availability',
-    p99: 'write ka p99',
+    p99: 'write ka p99, ya chalu shehar',
+    worstCity:
+      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. 50% se neeche cell batata hai ki kitne shehar chalu hain, yaani kam se kam aadhe jawab paate hain.',
+    served: (p) => `${p.n}/${p.of} chalu`,
+    whyLost: (p) =>
+      `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi khote hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
     lostMark: 'khoye hue confirmed writes',
     lost: (p) => `${p.lost} khoye`,
-    key: 'Har cell mein: sabse bure shehar ki availability · write ka p99 · kul khoye hue confirmed writes.',
+    key: 'Har cell mein: sabse bure shehar ki availability · write ka p99, ya chalu shehar · kul khoye hue confirmed writes.',
     leader: (p) =>
       `Raft ka leader ${p.name} mein hai, kyunki wahan se average write sabse tez hota hai.`,
     noPairs:
@@ -145,6 +150,8 @@ export const hiLatn: DecideMessages = {
       `Agar shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh ${p.level} ka kharch ${p.than} se kam hai.`,
     always: (p) =>
       `Shehar kitni bhi der cut off rahein, ${p.level} ka kharch ${p.than} se ${p.cheaper ? 'kam hai' : 'kam nahi hai'}.`,
+    weighted:
+      'Har failure saal ke apne ghanton ke hisaab se gina jaata hai. Isliye aam dinon mein khoye thode writes, kabhi-kabhar ke failure mein khoye bahut se writes se mehnge pad sakte hain.',
     struck: 'Yeh level step 1 mein bahar ho chuka hai.',
     assumed: 'maana hua',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',

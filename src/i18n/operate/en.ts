@@ -67,7 +67,8 @@ export const en = {
       `${count(p.n)} of ${plural(p.of, 'request')} went wrong.`,
     harm: (p: { unanswered: number; inconsistent: number }) =>
       `${count(p.unanswered)} unanswered, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p: { kind: string }) => `Largest class: ${p.kind}.`,
+    mostly: (p: { kind: string; means: string }) =>
+      `The commonest cause is “${p.kind}”, which means: ${p.means}`,
     broken: (p: { names: string }) => `Guarantee broken: ${p.names}.`,
     notPromised: (p: { names: string }) => `Breached, but not guaranteed: ${p.names}.`,
     why: 'Why',
@@ -265,6 +266,8 @@ export const en = {
     deaf: 'Hears nobody',
     race: (p: { who: string }) => `${p.who} write at the same time, from the same version.`,
     disagree: (p: { who: string }) => `No single order explains the answers to ${p.who}.`,
+    outageCounts:
+      'An outage counts from one unanswered request to the end of a later one, with no answer in between. The client may not have asked in between, so the cuts need only make those two fail, not last or overlap throughout.',
     silenced: (p: { where: string }) => `Unanswered in: ${p.where}.`,
     lost: (p: { who: string }) => `A confirmed write of ${p.who} is lost.`,
     allowed: 'This mode does not guarantee otherwise.',

@@ -65,7 +65,7 @@ export const hiLatn: OperateMessages = {
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,
     harm: (p) => `${count(p.unanswered)} bina jawab, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p) => `Sabse badi wajah: ${p.kind}.`,
+    mostly: (p) => `Sabse badi wajah “${p.kind}” hai, yaani: ${p.means}`,
     broken: (p) => `Yeh guarantee tooti: ${p.names}.`,
     notPromised: (p) => `Yeh nahi nibha, par iski guarantee bhi nahi thi: ${p.names}.`,
     why: 'Kyon hua',
@@ -263,6 +263,8 @@ export const hiLatn: OperateMessages = {
     deaf: 'Kisi ko sun nahi paata',
     race: (p) => `${p.who} ne ek hi time par, ek hi version se write kiya.`,
     disagree: (p) => `${p.who} ko mile jawab kisi ek kram se mel nahi khaate.`,
+    outageCounts:
+      'Outage ek bina jawab ki request se baad wali ke khatam hone tak gina jaata hai, agar beech mein koi jawab na mila ho. Ho sakta hai client ne beech mein poochha hi na ho, isliye cables ka poore time ya ek saath kata rehna zaroori nahi: un do requests ka fail hona kaafi hai.',
     silenced: (p) => `Yahan jawab nahi milta: ${p.where}.`,
     lost: (p) => `${p.who} ka confirm ho chuka write kho jaata hai.`,
     allowed: 'Yeh mode isse bachane ki guarantee nahi deta.',

@@ -15,10 +15,10 @@ import {
 } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
 
-export function stepsTable(text: DecideMessages, { recommendation }: MeasuredGrid): ReportElement {
+export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
   const { level, safe, available, quick } = text.steps;
-  const { standings, chosen } = recommendation;
-  const rows = stepRows(text, recommendation).map(([name, ...steps], i) => {
+  const { standings, chosen } = outcome.recommendation;
+  const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
     const { struck } = standings[i]!;
     const isChosen = standings[i] === chosen;
     const tag = struck ? 's' : isChosen ? 'b' : 'span';

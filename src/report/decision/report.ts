@@ -81,8 +81,9 @@ export function decisionReport(
     section(text.steps.title, stepsTable(text, outcome), el('p.note', stepNotes(text, outcome))),
     section(
       text.grid.title,
+      el('p', text.grid.worstCity),
       gridTable(text, outcome),
-      el('p.note', `${text.grid.key} ${gridNotes(text, plan)}`),
+      el('p.note', `${text.grid.key} ${gridNotes(text, plan, outcome.cells)}`),
     ),
   ];
   const second = [
@@ -102,7 +103,7 @@ export function decisionReport(
     section(
       text.rupees.title,
       table(year.head, year.rows),
-      bullets(year.breakEvens),
+      bullets([text.rupees.weighted, ...year.breakEvens]),
       el('div.columns', priceTables(text, plan)),
     ),
     load &&

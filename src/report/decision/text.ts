@@ -69,18 +69,25 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
     hours: hours < 100 ? String(Number(hours.toFixed(hours < 10 ? 2 : 1))) : count(hours),
   });
 
+/** The least availability at which a city counts as served. */
+const SERVED = 0.5;
+
 export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
-  if (availability < 0.5) return 'bad';
+  if (availability < SERVED) return 'bad';
   return availability < 0.99 ? 'fair' : 'good';
 }
 
-/** Availability, p99, and the lost writes if there are any. */
+/** A write that was not answered is described by the deadline that it missed. */
+const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number | null): string =>
+  ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
+
+/** Availability, p99, and the lost writes if there are any. If a city is not served, the number that are replaces p99. */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
-  // Where some were answered, the slowest hundredth is better described by the deadline that it missed.
-  const isLate = cell.writeP99 === Infinity && cell.availability > 0;
+  const shares = cell.sites.flatMap(({ availability }) => availability ?? []);
+  const served = { n: shares.filter((share) => share >= SERVED).length, of: shares.length };
   return [
     flooredPercent(cell.availability),
-    isLate ? `> ${shortTime(plan.decision.deadline)}` : latencyText(text, cell.writeP99),
+    served.n < served.of ? text.grid.served(served) : writeP99Text(text, plan, cell.writeP99),
     cell.lostWrites > 0 ? text.grid.lost({ lost: count(cell.lostWrites) }) : '',
   ] as const;
 }
@@ -112,7 +119,7 @@ export function recommendationText(
   const figures = ({ level, downHours, writeP99 }: typeof chosen) => ({
     level: decisionLevelName(text, level),
     hours: hoursText(text, downHours),
-    p99: latencyText(text, writeP99),
+    p99: writeP99Text(text, plan, writeP99),
   });
   const changes = [
     rival &&
@@ -138,28 +145,37 @@ export function recommendationText(
 }
 
 /** A row for each level: its name and its result in each of the three steps. */
-export const stepRows = (text: DecideMessages, { standings }: Recommendation): string[][] =>
-  standings.map(({ level, struck, runs, lostWrites, doubledWrites, downHours, writeP99 }) => {
-    const found = { n: runs, lost: count(lostWrites), doubled: count(doubledWrites) };
-    return [
-      decisionLevelName(text, level),
-      struck ? `✕ ${text.steps[struck](found)}` : `✓ ${text.steps.guaranteed(found)}`,
-      hoursText(text, downHours),
-      latencyText(text, writeP99),
-    ];
-  });
+export const stepRows = (
+  text: DecideMessages,
+  { plan, recommendation }: MeasuredGrid,
+): string[][] =>
+  recommendation.standings.map(
+    ({ level, struck, runs, lostWrites, doubledWrites, downHours, writeP99 }) => {
+      const found = { n: runs, lost: count(lostWrites), doubled: count(doubledWrites) };
+      return [
+        decisionLevelName(text, level),
+        struck ? `✕ ${text.steps[struck](found)}` : `✓ ${text.steps.guaranteed(found)}`,
+        hoursText(text, downHours),
+        writeP99Text(text, plan, writeP99),
+      ];
+    },
+  );
 
-export const gridNotes = (
+export function gridNotes(
   text: DecideMessages,
   { decision, columns, leaderSite }: GridPlan,
-): string =>
-  [
+  cells: readonly (readonly (CellSummary | null | undefined)[])[],
+): string {
+  const losing = cells.flat().find((cell) => cell && cell.lostWrites > 0);
+  return [
+    losing && decision.data !== 'merges' && text.grid.whyLost({ n: losing.runs }),
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
     !columns.some(({ kind }) => kind === 'apart') && text.grid.noPairs,
   ]
     .filter(Boolean)
     .join(' ');
+}
 
 /** The hours that weigh the failures. Calm hours are so many that one unanswered request in them counts for much. */
 export function stepNotes(

@@ -23,7 +23,7 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
   return el(
     'div.lead',
     el('p', el('strong', headline)),
-    wrong > 0 && el('p', `${report.mostly({ kind: name })} ${means}`),
+    wrong > 0 && el('p', report.mostly({ kind: name, means })),
     guaranteeLines(w, incident).map((line) => el('p', line)),
   );
 }

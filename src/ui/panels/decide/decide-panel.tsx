@@ -201,7 +201,7 @@ function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
       {year && (
         <Scrolling label={text.rupees.title}>{rendered(table(year.head, year.rows))}</Scrolling>
       )}
-      {year && rendered(bullets(year.breakEvens))}
+      {year && rendered(bullets([text.rupees.weighted, ...year.breakEvens]))}
       <div className="decide-columns">
         {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
           <DecisionField

@@ -49,6 +49,7 @@ export function DecisionGrid(props: {
   );
   return (
     <div data-long={isWide && !isAcross && levels.length <= 4 ? '' : undefined}>
+      <p className="decide-worst">{text.grid.worstCity}</p>
       <Grid
         says={says}
         caption={text.grid.lead}
@@ -86,7 +87,7 @@ export function DecisionGrid(props: {
           title={`${levels[row]} · ${failures[column]}`}
         />
       )}
-      <p className="second">{gridNotes(text, plan)}</p>
+      <p className="second">{gridNotes(text, plan, cells)}</p>
     </div>
   );
 }
