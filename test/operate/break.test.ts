@@ -63,6 +63,11 @@ describe('Break my system', { timeout: 600_000 }, () => {
       );
       expect(simulation.history.map(isServed)).toEqual([false, false]);
       for (const { from, to } of found!.faults) expect(to - from).toBeLessThan(3_500_000);
+      // The cuts hold together, so the client would not have been answered between its two requests.
+      const overlap =
+        Math.min(...found!.faults.map(({ to }) => to)) -
+        Math.max(...found!.faults.map(({ from }) => from));
+      expect(overlap).toBeGreaterThan(1_000_000);
     },
   );
 

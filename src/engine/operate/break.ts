@@ -92,6 +92,9 @@ function drawFaults(
   return [...faults.values()];
 }
 
+/** How often a phone asks while an outage is sought. */
+const RETRY = 5 * GRAIN;
+
 /** Several phones that share a key ask at the same moments. For an outage, any phones do. */
 function drawRequests(
   dice: Dice,
@@ -110,7 +113,7 @@ function drawRequests(
   // Protocols are most delicate just after a fault has begun, and around its repair.
   const times =
     goal === 'outage'
-      ? [from + 5 * GRAIN, from + 5 * GRAIN + OUTAGE]
+      ? Array.from({ length: OUTAGE / RETRY + 1 }, (_, i) => from + (i + 1) * RETRY)
       : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
   return times.flatMap((at) =>
     phones.map((phone) =>
@@ -140,20 +143,26 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
   outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
 };
 
-/** Removes faults and requests one at a time, then moves each fault's ends together, for as long as `holds`. */
-function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
+/**
+ * Removes faults and requests one at a time, then moves each fault's ends together, for as long as `holds`.
+ * An outage keeps its requests until the faults are final, or a gap in which nobody asked would count as one.
+ */
+function shrunk(found: Trial, goal: BreakGoal, holds: (trial: Trial) => boolean): Trial {
   let trial = found;
   const accepts = (change: Partial<Trial>): boolean => {
     const smaller = { ...trial, ...change };
     if (holds(smaller)) trial = smaller;
     return trial === smaller;
   };
+  const dropRequests = (): void => {
+    for (let at = trial.requests.length; at-- > 0;)
+      accepts({ requests: trial.requests.toSpliced(at, 1) });
+  };
   for (let before = null; before !== trial;) {
     before = trial;
     for (let at = trial.faults.length; at-- > 0;)
       accepts({ faults: trial.faults.toSpliced(at, 1) });
-    for (let at = trial.requests.length; at-- > 0;)
-      accepts({ requests: trial.requests.toSpliced(at, 1) });
+    if (goal !== 'outage') dropRequests();
   }
   for (let at = 0; at < trial.faults.length; at++) {
     for (let step = 32 * GRAIN; step >= GRAIN; step /= 2) {
@@ -164,6 +173,7 @@ function shrunk(found: Trial, holds: (trial: Trial) => boolean): Trial {
       }
     }
   }
+  if (goal === 'outage') dropRequests();
   return trial;
 }
 
@@ -205,7 +215,7 @@ export function* searchForBreak({
     const most: number = found ? found.faults.length - 1 : Infinity;
     const drawn = draw(scenario, goal, from + tried - 1, most, start);
     if (holds(drawn)) {
-      const trial = shrunk(drawn, holds);
+      const trial = shrunk(drawn, goal, holds);
       const { faults, requests } = trial;
       const incident = incidentIn(trial);
       const moments = {

@@ -266,8 +266,8 @@ export const en = {
     deaf: 'Hears nobody',
     race: (p: { who: string }) => `${p.who} write at the same time, from the same version.`,
     disagree: (p: { who: string }) => `No single order explains the answers to ${p.who}.`,
-    outageCounts:
-      'An outage counts from one unanswered request to the end of a later one, with no answer in between. The client may not have asked in between, so the cuts need only make those two fail, not last or overlap throughout.',
+    keptAsking:
+      'In the search, clients kept asking throughout. The replay keeps only the requests needed to show the outage.',
     silenced: (p: { where: string }) => `Unanswered in: ${p.where}.`,
     lost: (p: { who: string }) => `A confirmed write of ${p.who} is lost.`,
     allowed: 'This mode does not guarantee otherwise.',

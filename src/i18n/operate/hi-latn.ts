@@ -263,8 +263,8 @@ export const hiLatn: OperateMessages = {
     deaf: 'Kisi ko sun nahi paata',
     race: (p) => `${p.who} ne ek hi time par, ek hi version se write kiya.`,
     disagree: (p) => `${p.who} ko mile jawab kisi ek kram se mel nahi khaate.`,
-    outageCounts:
-      'Outage ek bina jawab ki request se baad wali ke khatam hone tak gina jaata hai, agar beech mein koi jawab na mila ho. Ho sakta hai client ne beech mein poochha hi na ho, isliye cables ka poore time ya ek saath kata rehna zaroori nahi: un do requests ka fail hona kaafi hai.',
+    keptAsking:
+      'Search mein clients lagatar poochhte rahe. Replay mein sirf wahi requests hain jo outage dikhane ke liye chahiye.',
     silenced: (p) => `Yahan jawab nahi milta: ${p.where}.`,
     lost: (p) => `${p.who} ka confirm ho chuka write kho jaata hai.`,
     allowed: 'Yeh mode isse bachane ki guarantee nahi deta.',

@@ -179,7 +179,7 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
     }),
     effects[goal],
-    goal === 'outage' && faults.length > 0 && says.outageCounts,
+    goal === 'outage' && faults.length > 0 && says.keptAsking,
     promise,
   ];
   return [...new Set(lines.filter((line) => typeof line === 'string'))];
