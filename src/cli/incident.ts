@@ -40,6 +40,8 @@ export function incidentJson(incident: Incident) {
     wrong,
     unanswered,
     inconsistent,
+    waiting: incident.waiting,
+    skipped: incident.skipped,
     classes,
     broken,
     kpis: Object.fromEntries(

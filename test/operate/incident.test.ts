@@ -208,6 +208,13 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
   });
 });
 
+test('a violation that a fault did not cause does not count as noticing it', () => {
+  const race = [pay(4 * SECOND, 'asha', 100), pay(4 * SECOND, 'ravi', 200)];
+  const { alerts, events, kpis } = incidentOf(planted('ap', [cut(['airoli']), ...race], {}));
+  expect(alerts.map(({ name }) => name)).toEqual(['violation']);
+  expect([events[0]!.noticedAt, kpis.timeToDetect]).toEqual([null, null]);
+});
+
 test('a run without faults has no alert, no suspicion and nothing wrong', () => {
   expect(incidentOf(planted('cp', []))).toMatchObject({
     wrong: 0,

@@ -5,6 +5,7 @@ import type { Measures } from '../measure/measures.ts';
 import type { Micros } from '../model.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { resolveScenario } from '../scenario/settings.ts';
+import { skippedIn } from '../scenario/skipped.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
@@ -12,6 +13,7 @@ import { anomaliesOf } from './anomalies.ts';
 import type { WrongAnswer } from './anomalies.ts';
 import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
 import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
+import { firstSignOf } from './detection.ts';
 import { THRESHOLDS } from './targets.ts';
 import type { Kpis, Thresholds } from './targets.ts';
 import { whyWithinReach } from './unanswered.ts';
@@ -53,6 +55,9 @@ export interface Incident {
   readonly wrong: number;
   readonly unanswered: number;
   readonly inconsistent: number;
+  /** Not among `requests`: those still in the waiting room, and those never sent because their client was busy. */
+  readonly waiting: number;
+  readonly skipped: number;
   readonly classes: Readonly<Record<IncidentClass, number>>;
   /** Most frequent first. */
   readonly causes: readonly Cause[];
@@ -64,7 +69,7 @@ export interface Incident {
   readonly violations: number;
   /** The first violation: when it showed, and the clients whose answers prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
-  /** All interventions but requests. A fault has the time of the first true alert or suspicion that followed it. */
+  /** All interventions but requests. A fault has the time of the first alert or suspicion that it explains. */
   readonly events: readonly { readonly what: Intervention; readonly noticedAt: Micros | null }[];
   readonly suspicions: readonly HostSuspicion[];
   readonly alerts: readonly Alert[];
@@ -98,23 +103,22 @@ function longestOutageOf(
   return longest;
 }
 
-function eventsOf(watch: Watch, alerts: readonly Alert[], window: Micros): Incident['events'] {
+function eventsOf(
+  watch: Watch,
+  measures: Measures,
+  alerts: readonly Alert[],
+  window: Micros,
+): Incident['events'] {
   const { scenario, run, now } = watch.simulation;
   const all = [...scenario.timeline, ...run.interventions]
     .filter(({ kind, at }) => kind !== 'invoke' && at <= now)
     .sort((a, b) => a.at - b.at);
-  const signs = [
-    ...alerts.flatMap(({ raised, isTrue }) => (isTrue ? [raised] : [])),
-    ...watch.suspicions.all.flatMap(({ since, faultSince }) =>
-      faultSince === null ? [] : [since],
-    ),
-  ].sort((a, b) => a - b);
   return all.map((what) => {
     if (!beginsFault(what)) return { what, noticedAt: null };
     const later = all.filter(({ at }) => at > what.at);
     const repaired = later.find(repairsFault)?.at ?? Infinity;
     const until = Math.min(later.find(beginsFault)?.at ?? Infinity, repaired + window);
-    return { what, noticedAt: signs.find((at) => at >= what.at && at < until) ?? null };
+    return { what, noticedAt: firstSignOf(watch, measures, alerts, what, until) };
   });
 }
 
@@ -197,7 +201,7 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const { longestOutage, ...totals } = impactOn(finished);
   const answered = totals.requests - totals.unanswered;
   const alerts = alertsOf(watch, measures, thresholds);
-  const events = eventsOf(watch, alerts, thresholds.window);
+  const events = eventsOf(watch, measures, alerts, thresholds.window);
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
   const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what
     .at;
@@ -210,6 +214,8 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     at: now,
     ...totals,
     wrong: totals.unanswered + totals.inconsistent,
+    waiting: simulation.congestion.waiting,
+    skipped: simulation.congestion.skipped + skippedIn(simulation).length,
     classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
     causes,
     sites: scenario.sites

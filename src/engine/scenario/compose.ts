@@ -136,9 +136,9 @@ class Composed implements Simulation {
     return this.kernel.queues;
   }
   get congestion(): Simulation['congestion'] {
-    const { room, retrying } = this.clients;
+    const { room, retrying, skipped } = this.clients;
     const { rate, waiting, clients: waitingClients } = room;
-    return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying };
+    return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying, skipped };
   }
   firstTry(id: OperationId): OperationId | undefined {
     return this.clients.firstTries.get(id);

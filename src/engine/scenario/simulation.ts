@@ -86,6 +86,8 @@ export interface Congestion {
   readonly waitingClients: readonly ClientId[];
   /** The clients whose first try was not answered, and who have not finished trying. */
   readonly retrying: readonly ClientId[];
+  /** The workloads' requests that were not made because their client was still trying an earlier one. */
+  readonly skipped: number;
 }
 
 export interface Simulation {

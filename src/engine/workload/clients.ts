@@ -85,6 +85,8 @@ export class SimulatedClients implements ClientPort {
   readonly room: WaitingRoom<QueuedRequest>;
   /** For each operation of a request whose first try was not answered, the id of that first try. */
   readonly firstTries: ByOperation<OperationId>;
+  /** The workloads' requests that were not made because their client was still trying an earlier one. */
+  skipped: number;
   private readonly states: ClientState[];
   private readonly followers: readonly ClientId[];
 
@@ -97,6 +99,7 @@ export class SimulatedClients implements ClientPort {
     this.configs = configs;
     this.history = history;
     this.room = original?.room.clone() ?? new WaitingRoom();
+    this.skipped = original?.skipped ?? 0;
     this.firstTries = original?.firstTries.clone() ?? new ByOperation();
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
@@ -281,7 +284,10 @@ export class SimulatedClients implements ClientPort {
       this.room.enter(client, op);
       return this.admit(now, out);
     }
-    if (this.config(client).retry?.backoff.length && this.isBusy(client)) return;
+    if (this.config(client).retry?.backoff.length && this.isBusy(client)) {
+      this.skipped++;
+      return;
+    }
     const { open } = this.state(client);
     if (open) this.close(now, client, open, TIMED_OUT);
     this.startTry(now, client, this.record(now, client, op, false), out);

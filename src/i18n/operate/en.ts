@@ -61,6 +61,10 @@ export const en = {
     subtitle: (p: { system: string; setup: string; seed: number; at: string }) =>
       `${p.system} · ${p.setup} · seed ${p.seed} · the first ${p.at}`,
     print: 'Print or save as PDF',
+    waiting: (p: { n: number }) =>
+      `Still in the waiting room: ${plural(p.n, 'request')}. Availability and the other figures count only those let in.`,
+    skipped: (p: { n: number }) =>
+      `Never sent, because the client was still waiting or retrying: ${plural(p.n, 'request')}. The other figures leave these out.`,
     noRequests: 'No request has finished yet.',
     fine: (p: { n: number }) => `Nothing went wrong in ${plural(p.n, 'request')}.`,
     wrong: (p: { n: number; of: number }) =>

@@ -61,6 +61,10 @@ export const hiLatn: OperateMessages = {
     title: 'Incident report',
     subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · shuru ke ${p.at}`,
     print: 'Print kijiye ya PDF banaiye',
+    waiting: (p) =>
+      `Waiting room mein abhi ${count(p.n)} request baaki. Availability aur doosre numbers mein sirf wahi gini hain jo andar aa chuki hain.`,
+    skipped: (p) =>
+      `Client pichhle jawab ka wait ya retry kar raha tha, isliye ${count(p.n)} request nahi gayi. Baaki numbers mein inki ginti nahi hai.`,
     noRequests: 'Abhi koi request poori nahi hui hai.',
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,

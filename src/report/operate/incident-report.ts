@@ -24,6 +24,8 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
     'div.lead',
     el('p', el('strong', headline)),
     wrong > 0 && el('p', report.mostly({ kind: name, means })),
+    incident.waiting > 0 && el('p', el('strong', report.waiting({ n: incident.waiting }))),
+    incident.skipped > 0 && el('p', report.skipped({ n: incident.skipped })),
     guaranteeLines(w, incident).map((line) => el('p', line)),
   );
 }

@@ -1,0 +1,65 @@
+/** When each fault was noticed: by the first suspicion or alert that the fault can explain. */
+import { isServed } from '../measure/availability.ts';
+import type { Measures } from '../measure/measures.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import type { Intervention } from '../scenario/types.ts';
+import type { Alert } from './alerts.ts';
+import type { UnansweredReason } from './classes.ts';
+import { TICK } from './targets.ts';
+import { whyWithinReach } from './unanswered.ts';
+import type { Watch } from './watch.ts';
+
+/** The causes of a violation that each kind of fault can bring about. */
+const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>> = {
+  cut: ['cut', 'lost-hint', 'rollback'],
+  block: ['cut', 'lost-hint', 'rollback'],
+  crash: ['crash', 'lost-hint', 'rollback'],
+  hold: ['lag'],
+  pause: ['lag'],
+  storm: ['cut', 'loss', 'lag'],
+  set: ['loss', 'lag'],
+  skew: ['skew'],
+};
+
+/** Requests fail for these reasons without any fault too. */
+const WITHOUT_FAULT = new Set<UnansweredReason>(['contention', 'limit', 'mode-switch', 'unknown']);
+
+function explains(watch: Watch, measures: Measures, fault: Intervention, alert: Alert): boolean {
+  const { name, raised } = alert;
+  const isBetween = (time: Micros): boolean => time >= fault.at && time <= raised;
+  if (name === 'violation')
+    return measures.violations.some(
+      ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
+    );
+  // Suspicions are judged one by one, and a wrong clock stops no message.
+  if (name === 'suspicion' || fault.kind === 'skew') return false;
+  // Lag is sampled each second, so it may date from the sample before the fault.
+  if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;
+  const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
+  return watch.simulation.history.some((one) => {
+    if (one.outcome === null || isServed(one) || !isBetween(one.finishedAt)) return false;
+    const reason = watch.outOfReach.get(one.id) ?? whyWithinReach(watch, one);
+    return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);
+  });
+}
+
+/** Null if nothing that the fault explains showed before `until`. */
+export function firstSignOf(
+  watch: Watch,
+  measures: Measures,
+  alerts: readonly Alert[],
+  fault: Intervention,
+  until: Micros,
+): Micros | null {
+  const suspicion = watch.suspicions.all.find(
+    ({ since, faultSince }) => faultSince !== null && faultSince >= fault.at && since < until,
+  );
+  const alert = alerts.find(
+    (one) =>
+      one.raised >= fault.at &&
+      one.raised < (suspicion?.since ?? until) &&
+      explains(watch, measures, fault, one),
+  );
+  return alert?.raised ?? suspicion?.since ?? null;
+}

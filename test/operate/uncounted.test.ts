@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { incidentJson, wordingIn } from '../../src/cli/incident.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { incidentIn } from '../../src/engine/internal.ts';
+import { summaryOf } from '../../src/report/operate/incident-report.ts';
+import { ISLAND, SECOND, runOf, simulated } from '../engine/runs.ts';
+
+const until = 8 * SECOND;
+const crowded = (interventions: Run['interventions']): Run =>
+  runOf({ mode: 'cp', interventions, settings: [{ path: 'crowd.size', value: 10 }] });
+const offered = simulated(crowded([]), until).history.length;
+
+function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
+  const incident = incidentIn({ run, until })!;
+  const n = incidentJson(incident)[what];
+  expect(n).toBeGreaterThan(0);
+  expect(n + simulated(run, until).history.length).toBe(offered);
+  for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+    const w = wordingIn(language);
+    expect(JSON.stringify(summaryOf(w, incident))).toContain(w.says.report[what]({ n }));
+  }
+}
+
+test('the report states the requests that are still in the waiting room', () => {
+  expectStated(crowded([{ kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 }]), 'waiting');
+});
+
+test('the report states the requests that were skipped while their client retried', () => {
+  const run = crowded([{ kind: 'cut', at: 2 * SECOND, fibres: ISLAND }]);
+  const scenario = structuredClone(simulated(runOf({ mode: 'cp' }), 0).scenario);
+  scenario.services['main']!.retry = { backoff: [SECOND, 2 * SECOND], id: 'same' };
+  expectStated({ ...run, scenario }, 'skipped');
+});
