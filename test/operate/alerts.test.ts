@@ -7,8 +7,8 @@ import type { AlertName, Incident, Thresholds } from '../../src/engine/internal.
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf } from '../engine/runs.ts';
 
-/** The few everyday seeds include a false alarm. */
-const [FIRST, RUNS] = process.env['PROVE'] ? [1, 100] : [14, 5];
+/** The few everyday seeds include a false alarm, and a lag under Raft. */
+const [FIRST, RUNS] = process.env['PROVE'] ? [1, 100] : [13, 6];
 const UNTIL = 45 * SECOND;
 
 type Span = [raised: number, cleared: number | null];
@@ -79,11 +79,59 @@ function dynamoSuspicions(run: Run, { notes, scenario }: Simulation) {
     });
 }
 
+/** Under Raft: a replica is behind since the first second at which another had applied more than it has at any since. */
+function raftLag(run: Run, limit: number): Span[] {
+  const again = createSimulation(run, { measured: false });
+  const seconds = Array.from({ length: UNTIL / SECOND + 1 }, (_, second) => {
+    again.runUntil(second * SECOND);
+    const running = again.replicas.filter(({ state, outdated }) => state && !outdated);
+    const compared = running.length > 1 ? running : [];
+    return new Map(compared.map(({ slot }) => [slot, again.facts(slot)!.lastApplied]));
+  });
+  return spansWhere((time) => {
+    const past = seconds.slice(0, Math.floor(time / SECOND) + 1);
+    return [...past.at(-1)!.keys()].some((slot) =>
+      past.some((then, second) => {
+        const furthest = Math.max(...then.values());
+        const isOld = (past.length - 1 - second) * SECOND >= limit;
+        return (
+          isOld &&
+          then.has(slot) &&
+          past.slice(second).every((later) => (later.get(slot) ?? -1) < furthest)
+        );
+      }),
+    );
+  });
+}
+
+/** Raft's notes show when a suspicion begins but not when it ends, so this checks only that alerts are raised. */
+function expectRaftSuspicions({ notes }: Simulation, spans: readonly Span[], seed: number): void {
+  const tickOf = ({ time }: { time: number }): number => Math.ceil(time / TICK) * TICK;
+  const stepDowns = notes.filter(
+    ({ note }) => note['why'] === 'lost-majority' && note.kind === 'stepped-down',
+  );
+  const campaigns = notes.filter(({ note }) => note.kind.endsWith('-candidate'));
+  const losses = notes.filter(({ note }) => note.kind === 'lost-leader');
+  const timeouts = campaigns.filter(
+    ({ time, slot, note }) =>
+      note.kind === 'became-pre-candidate' &&
+      losses.some((one) => one.time === time && one.slot === slot),
+  );
+  const missed = [...stepDowns, ...timeouts]
+    .map(tickOf)
+    .filter(
+      (tick) => !spans.some(([raised, cleared]) => raised <= tick && tick < (cleared ?? Infinity)),
+    );
+  const possible = new Set([...stepDowns, ...campaigns, ...losses].map(tickOf));
+  const groundless = spans.filter(([raised]) => !possible.has(raised));
+  expect({ missed, groundless }, `seed ${seed}`).toEqual({ missed: [], groundless: [] });
+}
+
 test(
   `in ${RUNS} random runs, alerts are raised and cleared when a recount says so`,
   { timeout: 600_000 },
   () => {
-    const seen = { alerts: 0, suspicions: 0, falseAlarms: 0 };
+    const seen = { alerts: 0, suspicions: 0, falseAlarms: 0, raftLags: 0, raftSuspicions: 0 };
     for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
       const run = drawRun(seed, DEFAULT_PROFILE);
       const edited = {
@@ -91,6 +139,7 @@ test(
         errors: 0.2,
         refusedWrites: 0.3,
         violation: 2,
+        lag: 2 * SECOND,
         window: 2 * SECOND,
       };
       const limits = seed % 2 === 0 ? edited : THRESHOLDS;
@@ -103,9 +152,16 @@ test(
       expect(incident.classes, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
       seen.alerts += incident.alerts.length;
       const { services, timeline } = run.scenario;
-      const isDynamo =
-        services['main']!.mode !== 'cp' && timeline.every(({ kind }) => kind !== 'switch');
-      if (!isDynamo || Object.keys(services).length > 1) continue;
+      if (timeline.some(({ kind }) => kind === 'switch') || Object.keys(services).length > 1)
+        continue;
+      if (services['main']!.mode === 'cp') {
+        const [lags, raised] = [raftLag(run, limits.lag), spansOf(incident, 'suspicion')];
+        expect(spansOf(incident, 'lag'), `lag, seed ${seed}`).toEqual(lags);
+        expectRaftSuspicions(simulation, raised, seed);
+        seen.raftLags += lags.length;
+        seen.raftSuspicions += raised.length;
+        continue;
+      }
       const suspicions = dynamoSuspicions(run, simulation);
       const during = (time: number) =>
         suspicions.filter(
