@@ -98,10 +98,9 @@ function fileOf(
   if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
   if (!table.ok) return table;
-  if (!sites)
-    warnings.push(
-      ...table.value.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
-    );
+  warnings.push(
+    ...table.value.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
+  );
   return withTable(DEFAULT_DECISION, table.value, sites ?? table.value.names);
 }
 
@@ -230,7 +229,7 @@ export async function decide(
       )
     : null;
   const json = () => ({
-    ...decisionData(outcome),
+    ...decisionData(outcome, warnings),
     ...(load && {
       load: load.map((points, i) => ({ level: decision.levels[i], ...ceilingOf(points) })),
     }),

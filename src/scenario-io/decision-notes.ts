@@ -5,6 +5,8 @@ export interface DecisionNote {
   readonly kind:
     | 'no-table'
     | 'long-row'
+    | 'nameless-row'
+    | 'corner-or-site'
     | 'bad-cell'
     | 'ambiguous-cell'
     | 'cell-twice'

@@ -1,6 +1,6 @@
 /** Reads a table of round trips as people paste it: from a spreadsheet, a CSV file or a Markdown page. */
 import { dsvFormat } from 'd3-dsv';
-import { DECISION_LIMITS, foldedName } from '../engine/internal.ts';
+import { DECISION_LIMITS, cityNamed, foldedName } from '../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, Noted } from './decision-notes.ts';
 
@@ -145,7 +145,10 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   for (const [i, row] of rows.entries()) {
     const { cells } = row;
     const [first, ...others] = cells.filter(isName).map(foldedName);
-    if (first === undefined) continue;
+    if (first === undefined) {
+      if (head.length > 0 && cells.some(isTime)) yield { ...row, head, unit };
+      continue;
+    }
     const named = cells.some(isTime) ? null : TABLE_UNIT.exec(plain(cells.find(isName)!));
     if (named) nextUnit = named[1] ? 'μs' : 's';
     const namesRows = others.some((name) => labels.has(name));
@@ -161,14 +164,53 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   }
 }
 
+/** A longer time on the diagonal is more likely a round trip between two sites. */
+const WITHIN_SITE_MS = 5;
+
+const filled = ({ cells }: Row): readonly string[] =>
+  cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
+
+/**
+ * A lower triangle without corner and diagonal has the shape of one with both, whose corner is its first site. Adds
+ * the corner if that cell is a known place or a further row follows. Returns the cells that stay corners.
+ */
+function restoreCorners(rows: Row[]): Noted<string[]> {
+  const corners: string[] = [];
+  const timed = rows.filter(({ cells }) => cells.some(isTime));
+  let next = 0;
+  for (const [i, row] of rows.entries()) {
+    if (row === timed[next]) {
+      next++;
+      continue;
+    }
+    const [corner = '', ...columns] = filled(row);
+    const below = timed.slice(next, next + columns.length + 1).map(filled);
+    const diagonal = columns.map((name, k) => {
+      const cells = below[k] ?? [];
+      const isInShape = cells.length === k + 2 && foldedName(cells[0]!) === foldedName(name);
+      return isInShape ? Number(roundTripIn(cells.at(-1)!)) : 0;
+    });
+    if (!isName(corner) || columns.length === 0 || !diagonal.every((ms) => ms > 0)) continue;
+    const [further = '', ...times] = below[columns.length] ?? [];
+    const goesOn = times.length > columns.length && !SUMMARY.test(foldedName(further));
+    if (goesOn || cityNamed(corner)) rows[i] = { ...row, cells: ['', ...row.cells] };
+    else if (TABLE_UNIT.test(plain(corner))) continue;
+    else if (diagonal.every((ms) => ms <= WITHIN_SITE_MS)) corners.push(corner);
+    else return failed('corner-or-site', { line: row.line, name: corner });
+  }
+  return { ok: true, value: corners };
+}
+
 export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   const rows = rowsOf(written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n'));
+  const corners = restoreCorners(rows);
+  if (!corners.ok) return corners;
   const labels = new Set(
     rows.flatMap(({ cells }) => (cells.some(isTime) ? foldedName(cells.find(isName) ?? '') : [])),
   );
   const entries = new Map<string, Entry[]>();
   const [ofColumns, ofRows] = [new Set<string>(), new Set<string>()];
-  const skipped = new Set<string>();
+  const skipped = new Set(corners.value);
   const isSite = (name: string): boolean => {
     if (!SUMMARY.test(foldedName(name))) return true;
     skipped.add(name);
@@ -176,6 +218,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   };
   for (const { cells, line, head, unit } of headed(rows, labels)) {
     const at = cells.findIndex(isName);
+    if (at < 0) return failed('nameless-row', { line, text: cells.find(isTime)! });
     const from = cells[at]!;
     if (!isSite(from)) continue;
     ofRows.add(from);

@@ -60,3 +60,14 @@ test('exits with 2 and names the pair if a round trip is missing', async () => {
   expect([stdout, code]).toEqual(['', 2]);
   expect(stderr).toContain('=1+1–C is missing');
 });
+
+test('the JSON lists the warnings, also if the sites are chosen', async () => {
+  const uneven = join(folder, 'uneven.csv');
+  writeFileSync(uneven, ',A,B\nA,,20\nB,30,\nAverage,30,20\n');
+  const options = ['--sites', 'A,B', '--levels', 'raft', '--runs', '1', '--json'];
+  const { stdout } = await command(['decide', uneven, ...options]);
+  expect(JSON.parse(stdout).warnings).toMatchObject([
+    { kind: 'skipped', parameters: { name: 'Average' } },
+    { kind: 'uneven' },
+  ]);
+});

@@ -72,6 +72,9 @@ describe('a table of round trips', () => {
         ',BENGALURU, mumbai ,delhi (ms)\nDelhi,40.5,30,0\nMumbai,25,-,30\nBengaluru,,25,40.5',
       'an upper triangle': ',Mumbai,Delhi,Bengaluru\nMumbai,,30,25\nDelhi,,,40.5\nBengaluru,,,',
       'a lower triangle without its diagonal': ',Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
+      'a lower triangle without corner or diagonal':
+        'Mumbai,Delhi,Bengaluru\nDelhi,30\nBengaluru,25,40.5',
+      'a lower triangle without corner or last column': 'Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
       'two directions that are close': CSV.replace('Mumbai,,30', 'Mumbai,,29').replace(
         'Delhi,30',
         'Delhi,31',
@@ -105,6 +108,12 @@ describe('a table of round trips', () => {
       'Line 3, Delhi: “5” has no name above it',
     ],
     ['a row twice', `${CSV}delhi,33,,40.5`, 'Line 5, Delhi–Mumbai: “33” differs'],
+    [
+      'a row without a name',
+      CSV.replace('Delhi,30', ',30'),
+      'Line 3: the row with “30” has no name',
+    ],
+    ['a corner that may be a site', 'A,B,C\nB,10\nC,25,20', 'Line 1: is “A” a data centre?'],
     ['no names', '0,30\n30,0', 'No table of round trips'],
   ])('is refused, with the place, for %s', (_, text, message) => {
     expect(() => pasted(text)).toThrow(message);
@@ -122,8 +131,13 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('warns if a header without its corner has moved round trips into the diagonal', () => {
-    const { warnings } = pasted('A\tB\tC\nB\t30\nC\t25\t40');
+  test('names the corner of a lower triangle as left out if the diagonal is plausible', () => {
+    const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
+    expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
+  });
+
+  test('warns if round trips have slipped into the diagonal', () => {
+    const { warnings } = pasted('\tB\tC\nB\t30\nC\t25\t40');
     expect(warnings).toEqual([
       expect.stringContaining('within B, 30 ms, is longer than the one to C'),
       expect.stringContaining('within C, 40 ms, is longer than the one to B'),

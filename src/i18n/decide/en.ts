@@ -207,6 +207,10 @@ export const en = {
   notes: {
     'no-table': () =>
       'No table of round trips was found. It needs the places’ names in its first row and first column.',
+    'nameless-row': (p: P<'line' | 'text'>) =>
+      `Line ${p.line}: the row with “${p.text}” has no name. Name its data centre, or delete the row.`,
+    'corner-or-site': (p: P<'line' | 'name'>) =>
+      `Line ${p.line}: is “${p.name}” a data centre? If so, put an empty cell before it. If not, empty its cell.`,
     'long-row': (p: P<'line' | 'from' | 'text'>) =>
       `Line ${p.line}, ${p.from}: “${p.text}” has no name above it. With a decimal comma, separate the cells by semicolons or tabs.`,
     'bad-cell': (p: P<'line' | 'from' | 'to' | 'text'>) =>

@@ -202,6 +202,10 @@ export const hiLatn: DecideMessages = {
   notes: {
     'no-table': () =>
       'Round trips ki table nahi mili. Pehli row aur pehle column mein jagahon ke naam hone chahiye.',
+    'nameless-row': (p) =>
+      `Line ${p.line}: “${p.text}” wali row ka koi naam nahi hai. Uske data centre ka naam likhiye, ya row hata dijiye.`,
+    'corner-or-site': (p) =>
+      `Line ${p.line}: kya “${p.name}” data centre hai? Haan, toh usse pehle ek khaali cell jodiye. Nahi, toh uska cell khaali kar dijiye.`,
     'long-row': (p) =>
       `Line ${p.line}, ${p.from}: “${p.text}” ke upar koi naam nahi hai. Agar decimal mein comma hai, toh cells ko semicolon ya tab se alag kijiye.`,
     'bad-cell': (p) =>

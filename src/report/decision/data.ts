@@ -2,13 +2,16 @@
 import { yearCostsOf } from '../../engine/internal.ts';
 import type { Percentiles } from '../../engine/internal.ts';
 import { csvOf } from '../csv.ts';
-import type { MeasuredGrid } from './text.ts';
+import type { MeasuredGrid, WordedNote } from './text.ts';
 
 /** Null stands for an unanswered request, since JSON has no Infinity. */
 const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
 const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p99) });
 
-export function decisionData({ plan, cells, recommendation, runs }: MeasuredGrid) {
+export function decisionData(
+  { plan, cells, recommendation, runs }: MeasuredGrid,
+  warnings: readonly WordedNote[],
+) {
   const { decision, rows, columns, leaderSite } = plan;
   return {
     sites: decision.sites,
@@ -16,6 +19,7 @@ export function decisionData({ plan, cells, recommendation, runs }: MeasuredGrid
     data: decision.data,
     deadlineMs: decision.deadline / 1000,
     runs,
+    warnings: warnings.map(({ kind, parameters }) => ({ kind, parameters })),
     leader: decision.sites[leaderSite]!.id,
     recommended: recommendation.chosen?.level ?? null,
     nearest: recommendation.nearest.map(({ level }) => level),
@@ -46,7 +50,7 @@ export function decisionData({ plan, cells, recommendation, runs }: MeasuredGrid
 }
 
 export function decisionCsv(outcome: MeasuredGrid): string {
-  const rows = decisionData(outcome).cells.map(({ readMs, writeMs, ...others }) => ({
+  const rows = decisionData(outcome, []).cells.map(({ readMs, writeMs, ...others }) => ({
     ...others,
     readP50Ms: readMs.p50,
     readP99Ms: readMs.p99,

@@ -138,7 +138,7 @@ function Decide(props: {
               <Rupees text={text} outcome={outcome} prices={typed.prices} />
             </Fold>
             <Fold title={text.take.title}>
-              <TakeAlong text={text} outcome={outcome} file={file} />
+              <TakeAlong text={text} outcome={outcome} file={file} warnings={warnings} />
             </Fold>
             {outcome && <Paper {...{ text, outcome, file, warnings }} />}
           </>
@@ -219,7 +219,12 @@ function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
   );
 }
 
-function TakeAlong({ text, outcome, file }: Part & { readonly file: DecisionFile }) {
+function TakeAlong({
+  text,
+  outcome,
+  file,
+  warnings,
+}: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
   const { take: says } = text;
   const { url } = usePageAddress();
   const save = (label: string, name: string, content: (() => string) | null) => (
@@ -245,7 +250,7 @@ function TakeAlong({ text, outcome, file }: Part & { readonly file: DecisionFile
           {save(
             says.json,
             'decision-results.json',
-            outcome && (() => `${JSON.stringify(decisionData(outcome))}\n`),
+            outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
           )}
         </>
       }
