@@ -70,6 +70,12 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
     fan: onPhones(292, 325),
     pin: onPhones({ dx: -2.6, dy: 0.4 }, { dx: 2.4, dy: -2.4 }),
   },
+  hyderabad: {
+    // To the west, a wide label would cover the cable to Mumbai.
+    sign: onPhones({ side: 'east', dx: 0.6, dy: 0.6 }, { side: 'west', dx: 0, dy: 0 }),
+    fan: always(270),
+    pin: always({ dx: 2.15, dy: -1.55 }),
+  },
   indore: {
     sign: always({ side: 'east', dx: 0, dy: 0 }),
     fan: always(0),

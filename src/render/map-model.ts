@@ -24,7 +24,7 @@ export interface SignModel {
   /** A caption saying what or whose the value is, shown instead of `age`. */
   readonly note?: string;
   /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
-  readonly status?: { readonly lines: readonly [string, string]; readonly room: string };
+  readonly status?: { readonly lines: readonly string[]; readonly room: string };
   /** True if this is one of several primaries. */
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */

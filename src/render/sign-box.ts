@@ -56,7 +56,7 @@ export const signSize = (
   const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
   const width = Math.max(
     textWidth(text.note ?? '', letterIn(line)) + 0.6 * unit,
-    textWidth(text.status ?? '', letterIn(status)) + 1.2 * unit,
+    textWidth(text.status?.room ?? '', letterIn(status)) + 1.2 * unit,
     textWidth(name, m.name * unit) + m.nameAir * unit,
     cells * cell + ((kind === 'phone' ? 2.5 : 2.7) + lamps) * unit,
     m.least * unit,
@@ -65,7 +65,7 @@ export const signSize = (
     text,
     name,
     width: Math.ceil(width),
-    height: (m.band + m.flap) * unit + line + 2 * status,
+    height: (m.band + m.flap) * unit + line + (text.status?.lines ?? 0) * status,
     cell,
   };
 };

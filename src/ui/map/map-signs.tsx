@@ -210,7 +210,7 @@ export function SignBoard({
     : `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
   const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
-  const valueEnd = bottom - 2 * statusLine;
+  const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
   const middle = (band + valueEnd - line) / 2;
   const lampY = sign.stale && line + statusLine === 0 ? band + (bottom - band) * 0.4 : middle;
   return (

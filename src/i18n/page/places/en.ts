@@ -143,6 +143,7 @@ export const en = {
       follower: 'follower',
       noPrimary: 'has no primary',
       lag: (p: { seconds: string }) => `follower, lag ${p.seconds} s`,
+      lagShort: (p: { seconds: string }) => `lag ${p.seconds} s`,
       behind: (p: { n: number }) => `${plural(p.n, 'entry', 'entries')} behind`,
       upToDate: 'up to date',
       down: 'down',

@@ -95,6 +95,7 @@ export const hiLatn: PlaceMessages = {
       follower: 'follower',
       noPrimary: 'iska primary nahi',
       lag: (p) => `follower, lag ${p.seconds} s`,
+      lagShort: (p) => `lag ${p.seconds} s`,
       behind: (p) => `${plural(p.n, 'entry', 'entries')} peeche`,
       upToDate: 'peeche nahi hai',
       down: 'band hai',

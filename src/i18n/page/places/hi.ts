@@ -143,6 +143,7 @@ export const hi: PlaceMessages = {
       follower: 'follower',
       noPrimary: 'इसका primary नहीं',
       lag: (p) => `follower, lag ${p.seconds} s`,
+      lagShort: (p) => `lag ${p.seconds} s`,
       behind: (p) => `${p.n} entry पीछे`,
       upToDate: 'पीछे नहीं है',
       down: 'बंद है',

@@ -60,7 +60,7 @@ export function mapModel(
     state.replaying === 'blank'
       ? []
       : signs(words, state, replicas, short, far).map((sign) =>
-          withReplication(words, byKind(sign), state.slice.replication?.[sign.host]),
+          withReplication(words, byKind(sign), state.slice.replication?.[sign.host], short),
         );
   return {
     signs: gather?.(words, visibleSigns) ?? visibleSigns,

@@ -35,6 +35,13 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
+/** A policy that only chooses the primary and the voters needs no chart: the replicas' labels show the result. */
+const hasPolicyChart = ({ slice, scenario }: State): boolean =>
+  slice.policyChanges !== undefined &&
+  Object.values(scenario.services).some(({ policy }) =>
+    policy?.rules.some(({ takeover, members }) => !takeover && !members),
+  );
+
 const hasTraffic = ({ scenario, slice }: State): boolean =>
   (slice.flows ?? slice.policyChanges ?? slice.blockTree ?? slice.contributions) !== undefined ||
   slice.congestion !== undefined ||
@@ -88,7 +95,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const { phone, tethers, reserved } = useMapSurroundings(place, state.openingStep);
   const tied = useTethers(place, tethers);
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
-  const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
+  const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
   const hold = (drawing: boolean): void => {

@@ -20,6 +20,12 @@ function linesOf(words: Words, now: ReplicationRole): readonly [string, string] 
   ];
 }
 
+/** A small map has room for one short line. */
+function briefLineOf(words: Words, now: ReplicationRole): string {
+  if (now.role !== 'follower' || !now.lag) return linesOf(words, now)[0];
+  return words.lagShort({ seconds: (now.lag.time / 1e6).toFixed(1) });
+}
+
 /** The roles with the longest lines, so that a label keeps its size while the lag changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
@@ -32,16 +38,17 @@ export function withReplication(
   { map }: Messages,
   sign: SignModel,
   now: ReplicationRole | undefined,
+  short: boolean,
 ): SignModel {
   if (!now) return sign;
   const words = map.replication;
   const lines = linesOf(words, now);
-  const room = LONGEST.flatMap((role) => linesOf(words, role)).reduce((a, b) =>
-    textWidth(b, 1) > textWidth(a, 1) ? b : a,
-  );
+  const drawn = (role: ReplicationRole) =>
+    short ? [briefLineOf(words, role)] : linesOf(words, role);
+  const room = LONGEST.flatMap(drawn).reduce((a, b) => (textWidth(b, 1) > textWidth(a, 1) ? b : a));
   return {
     ...sign,
-    status: { lines, room },
+    status: { lines: drawn(now), room },
     tagRoom: words.primary,
     ...(sign.leader && { leads: words.primary }),
     ...(now.role === 'primary' && now.primaries > 1 && { isRival: true }),

@@ -17,8 +17,7 @@ export function captionStep(done: Steps, shown: number, state: State): number {
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);
-  if (last?.kind === 'cut' || last?.kind === 'block' || last?.kind === 'crash')
-    return anyBroken(slice);
+  if (last?.kind === 'cut' || last?.kind === 'block') return anyBroken(slice);
   if (last?.kind !== 'invoke') return true;
   const asked = steps.filter(
     ({ action }) => action?.kind === 'invoke' && action.client === last.client,
