@@ -30,6 +30,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
     'peak-no-hold-by-lateness',
     'money-quiet-quorum',
   ],
+  migration: ['calm-log-shipping', 'calm-stop-and-copy', 'cut-before-dual-writes'],
   whatif: ['heads', 'high-satellite'],
   'monsoon-2023': ['story'],
   'big-billion-days': ['new-id-room-first', 'remedies-room-first'],

@@ -4,16 +4,7 @@ import { en } from '../../src/i18n/card/en.ts';
 import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/ui/panels/learn/interview-panel.tsx';
 
 /** Case studies that are named already, and get their links once they are built in. */
-const NOT_BUILT_IN_YET = [
-  'adaptive',
-  'bank',
-  'big-billion-days',
-  'edge',
-  'irctc',
-  'ledgers',
-  'migration',
-  'whatsapp',
-];
+const NOT_BUILT_IN_YET = ['adaptive', 'big-billion-days', 'edge', 'irctc', 'ledgers', 'whatsapp'];
 
 const builtIn = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
 const named = [

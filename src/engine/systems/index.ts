@@ -1,4 +1,5 @@
 import { ADAPTIVE } from './adaptive/index.ts';
+import { BANK } from './bank/index.ts';
 import { BIG_BILLION_DAYS } from './big-billion-days/index.ts';
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
@@ -7,6 +8,7 @@ import { LEDGERS } from './ledgers/index.ts';
 import { IRCTC } from './irctc/index.ts';
 import { MERGING } from './merging/index.ts';
 import { MICROSERVICES } from './microservices/index.ts';
+import { MIGRATION } from './migration/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
 import type { SystemRecord } from './system.ts';
@@ -32,6 +34,8 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   LEDGERS,
   IRCTC,
   BIG_BILLION_DAYS,
+  BANK,
+  MIGRATION,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -1,0 +1,119 @@
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import type { Intervention } from '../../scenario/types.ts';
+import { claimsOn } from '../system.ts';
+import type { Claim, Variant } from '../system.ts';
+import { CUSTOMERS, JOINT, MUMBAI_CABLES, SERVICE, failoverAfter } from './scenario.ts';
+
+const seconds = (count: number) => ms(count * 1000);
+const host = 'mumbai';
+
+/** Halfway between two shipments of the log. */
+const SITE_LOST: Intervention[] = [
+  { kind: 'crash', at: seconds(10.5), host },
+  { kind: 'restart', at: seconds(50), host },
+];
+const cutUntil = (end: number): Intervention[] => [
+  { kind: 'cut', at: seconds(10), fibres: MUMBAI_CABLES },
+  { kind: 'heal', at: seconds(end), fibres: MUMBAI_CABLES },
+];
+const switchover = (at: number, to: string): Intervention => ({
+  kind: 'transfer',
+  at: seconds(at),
+  service: SERVICE,
+  host: to,
+});
+const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
+
+/** The old machine could not even forward its own city's requests, so everybody calls Mumbai until redirected. */
+const OLD_MACHINE = [
+  { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
+  { path: 'clients.customer-*.host', value: 'mumbai' },
+];
+const REDIRECT = CUSTOMERS.map(({ id }): Intervention => ({
+  kind: 'move',
+  at: seconds(18),
+  client: id,
+  host: 'hyderabad',
+}));
+
+export const VARIANTS: Readonly<Record<string, Variant>> = {
+  'site-lost': { timeline: SITE_LOST },
+  'site-lost-operator': { timeline: SITE_LOST, settings: failoverAfter(30) },
+  'site-lost-old': { timeline: [...SITE_LOST, ...REDIRECT], settings: OLD_MACHINE },
+  partition: { timeline: cutUntil(35) },
+  'partition-operator': { timeline: cutUntil(35), settings: failoverAfter(30) },
+  'two-faults': {
+    timeline: [
+      ...cutUntil(50),
+      { kind: 'crash', at: seconds(20), host },
+      { kind: 'restart', at: seconds(50), host },
+    ],
+  },
+  drill: { timeline: DRILL },
+  'drill-old': { timeline: DRILL, settings: OLD_MACHINE },
+};
+
+const hyderabad = { site: 'hyderabad' } as const;
+
+export const READINGS = {
+  lost: { measure: 'lostWrites', unit: 'count' },
+  rpo: { measure: 'recoveryPoint', unit: 'ms' },
+  // Mumbai's customers are not redirected, so the second site's own customers show when it serves.
+  rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
+  'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
+  lag: { measure: 'replicationLag', service: SERVICE, unit: 'ms' },
+  unanswered: { measure: 'unanswered', unit: 'count' },
+  outage: { measure: 'longestOutage', unit: 'ms' },
+  median: { measure: 'latency', percentile: 50, site: 'mumbai', to: 'crash', unit: 'ms' },
+  'second-confirmed': { measure: 'ok', ...hyderabad, from: 'partition', to: 'heal', unit: 'count' },
+  'last-availability': { measure: 'availability', last: seconds(8), unit: 'share' },
+  'first-unanswered': { measure: 'unanswered', to: seconds(9), unit: 'count' },
+  'joint-paid': { measure: 'amount', key: JOINT, outcome: 'ok', unit: 'rupees' },
+} satisfies Readings;
+
+type Row = [keyof typeof READINGS, Claim['range'] | number];
+
+/** Claims about one run, measured after `at` seconds. */
+const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
+  rows.map(([reading, range]) =>
+    claimsOn<typeof READINGS>({ variant, strategy })(
+      `${variant}-${strategy}-${reading}`,
+      reading,
+      range,
+      { at: seconds(at) },
+    ),
+  );
+
+const AUTOMATIC: Row = ['rto', [7800, 8500]];
+
+export const CLAIMS: Claim[] = [
+  // The last shipment left half a second before the crash: 50 payments a second x 0.5 s.
+  ...about('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
+  // 5 s of silence, and 3 s to open.
+  ...about('site-lost', 'async', 20, AUTOMATIC),
+  ...about('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC),
+  // An election takes 0.4 to 0.8 s, and a split vote as long again.
+  ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
+  ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
+  // 50 payments a second x 25 s.
+  ...about('partition-operator', 'sync', 38, ['unanswered', [1180, 1280]], ['lost', 0]),
+  // Mumbai confirms 25 payments a second for 10 s on its own.
+  ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
+  // Mumbai: 25 a second x 25 s, and the 50 that were not shipped. Hyderabad: 25 a second x (25 - 8) s.
+  ...about(
+    'partition',
+    'async',
+    37,
+    ['lost', [650, 700]],
+    ['second-confirmed', [400, 450]],
+    ['split-brain', [16_800, 17_500]],
+  ),
+  // Without Hyderabad, Mumbai acknowledges nothing and steps down.
+  ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
+  // Payments wait only while the leadership travels to the other site, and its first answer back.
+  ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['outage', [40, 100]]),
+  // The old machine handles 20 inputs a second.
+  ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
+  ...about('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),
+];

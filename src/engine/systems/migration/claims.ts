@@ -1,0 +1,124 @@
+import { SECOND } from '../../model.ts';
+import type { Micros } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { claimsOn } from '../system.ts';
+import type { Claim, Variant } from '../system.ts';
+import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
+
+/** The link to the new sites is cut for 10 s. */
+const cutFrom = (at: Micros): Variant => ({
+  timeline: [
+    ...migration.timeline,
+    { kind: 'cut', at, fibres: LINK },
+    { kind: 'heal', at: at + 10 * SECOND, fibres: LINK },
+  ],
+});
+
+export const VARIANTS: Readonly<Record<string, Variant>> = {
+  calm: {},
+  'cut-before': cutFrom(MOVE - 12 * SECOND),
+  'cut-during': cutFrom(MOVE - 4 * SECOND),
+  slow: { settings: SLOW_MACHINES },
+};
+
+/** Confirmed payments that the application has given up sending, and that the new database lacks. */
+const ONLY_OLD = {
+  outcome: 'ok',
+  stage: 'given-up',
+  applied: ['old'],
+  notApplied: ['new'],
+} as const;
+const payments = { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' } as const;
+const cutOver = { from: MOVE - SECOND, to: MOVE + SECOND } as const;
+
+export const READINGS = {
+  lost: {
+    op: 'plus',
+    of: [{ measure: 'lostWrites' }, { measure: 'requests', ...ONLY_OLD }],
+    unit: 'count',
+  },
+  'only-old': { measure: 'amount', ...ONLY_OLD, unit: 'rupees' },
+  unanswered: { measure: 'unanswered', unit: 'count' },
+  outage: { measure: 'longestOutage', unit: 'ms' },
+  lag: { measure: 'replicationLag', service: SERVICE, unit: 'ms' },
+  median: { ...payments, last: 3 * SECOND },
+  'median-before': { ...payments, to: MOVE },
+  slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
+  // After the move a request takes up to 65 ms, unless it was held.
+  held: {
+    op: 'minus',
+    of: [
+      { measure: 'requests', ...cutOver },
+      { measure: 'requests', ...cutOver, within: ms(70) },
+    ],
+    unit: 'count',
+  },
+  'last-availability': { measure: 'availability', last: 10 * SECOND, unit: 'share' },
+} satisfies Readings;
+
+type Row = [keyof typeof READINGS, Claim['range'] | number];
+
+/** The moments at which claims are measured. */
+const AT = {
+  'before-repair': MOVE - 2 * SECOND - 1,
+  repaired: MOVE - ms(1300),
+  moved: MOVE + 10 * SECOND,
+  copied: MOVE + COPY + 2 * SECOND,
+  back: MOVE + TRIAL + 8 * SECOND,
+  reopened: MOVE + COPY + TRIAL + 2 * SECOND,
+};
+
+const about = (variant: string, strategy: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
+  rows.map(([reading, range]) =>
+    claimsOn<typeof READINGS>({ variant, strategy })(
+      `${variant}-${strategy}-${at}-${reading}`,
+      reading,
+      range,
+      { at: AT[at] },
+    ),
+  );
+
+const UNNOTICED: Row[] = [
+  ['lost', 0],
+  ['unanswered', 0],
+];
+
+export const CLAIMS: Claim[] = [
+  // 60 requests a second for 11.7 s: those of the last 0.3 s are held until the copy is done.
+  ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
+  // 30 payments a second for 20 s, which Mumbai never gets.
+  ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
+  // No test on a calm day finds the fault of dual writes.
+  ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
+  // 30 payments a second for 10 s, of Rs 55 on average.
+  ...about(
+    'cut-before',
+    'dual-writes',
+    'moved',
+    ['lost', [255, 345]],
+    ['only-old', [13_500, 19_500]],
+    ['unanswered', 0],
+  ),
+  ...about(
+    'calm',
+    'log-shipping',
+    'moved',
+    ['median-before', [8, 12]],
+    ['median', [55, 95]],
+    // The cut-over takes about 0.1 s.
+    ['held', [1, 12]],
+  ),
+  ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [0, 400]]),
+  // The backlog is shipped with the next batch, and then the lag is at most one interval again.
+  ...about('cut-before', 'log-shipping', 'before-repair', ['lag', [9900, 10_600]]),
+  ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
+  ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
+  // The cut-over is called off, as the latency shows: 2 to 4 ms of access, and 5 ms of disk.
+  ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
+  // 20 inputs a second, for 60 requests.
+  ...about('slow', 'log-shipping', 'moved', ['last-availability', [0, 0.4]], ['lost', 0]),
+  // Two elections: after the change of mode, and when Mumbai stops voting.
+  ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
+  ...about('calm', 'in-place', 'back', ['lost', 0]),
+];

@@ -1,0 +1,16 @@
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
+import { CONTROLS } from './controls.ts';
+import { migration } from './scenario.ts';
+import { STORY } from './story.ts';
+
+export const MIGRATION: SystemRecord = {
+  scenario: migration,
+  teaches: 'operations',
+  variants: VARIANTS,
+  readings: READINGS,
+  claims: CLAIMS,
+  preview: { variant: 'cut-before' },
+  ...CONTROLS,
+  ...STORY,
+};

@@ -1,0 +1,9 @@
+const unnoticed = /^No payment was lost, and nobody was refused\./;
+
+export const endings = {
+  'log-shipping': unnoticed,
+  'dual-writes': /^The new database lacks 2\d\d confirmed payments of ₹1\d,\d{3}\./,
+  'way-back': unnoticed,
+  'stop-and-copy': /^[56]\d\d confirmed payments are gone, and [67]\d\d requests were not answered/,
+  slow: /^No payment was lost, but [45]\d\d requests were not answered\.$/,
+};
