@@ -29,6 +29,8 @@ export interface SignModel {
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
+  /** True if `value` counts a flow's unfinished payments. On a shared label, any stored value takes precedence. */
+  readonly isFlow?: boolean;
   /** Set, to the words for it, if the service that is looked at cannot reach this host. */
   readonly cutOff?: string;
   readonly isNegative?: boolean;

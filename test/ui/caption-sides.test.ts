@@ -151,6 +151,15 @@ test('a second host at a site is labelled with its own id', () => {
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
 });
 
+test('a city with a flow and a database shows the stored value', () => {
+  const [sign] = mapModel(en, pageOf(mumbai, []).state, [], false).signs;
+  const signs = [
+    { ...sign!, host: 'app', value: '3', isFlow: true },
+    { ...sign!, host: 'database', value: '₹100', isOtherService: true },
+  ];
+  expect(citySigns(en, signs, { mumbai: ['app', 'database'] })[0]!.value).toBe('₹100');
+});
+
 test('a host that no service uses is labelled as having no replica', () => {
   const hosts = [...mumbai.hosts, { id: 'spare', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);

@@ -50,8 +50,10 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const [lamp = 'running'] = lamps;
   // For services other than the displayed one, show one replica's value and ignore lag: their replicas share a
   // site and differ for only a millisecond.
-  const own = copies.filter(({ isOtherService }) => !isOtherService);
-  const speaking = own.length > 0 ? own : copies;
+  const storing = copies.filter(({ isFlow }) => !isFlow);
+  const candidates = storing.length > 0 ? storing : copies;
+  const own = candidates.filter(({ isOtherService }) => !isOtherService);
+  const speaking = own.length > 0 ? own : candidates;
   const { value, note, isNegative, cutOff } =
     speaking.find((replica) => replica.lamp !== 'crashed') ?? speaking[0]!;
   const { status, isRival } =

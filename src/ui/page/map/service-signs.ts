@@ -78,6 +78,7 @@ export function serviceSign(
   const isAlone = scenario.services[own.service]!.hosts.length === 1;
   const titled = {
     ...(isAlone ? unled : base),
+    isFlow: true,
     name,
     shortName: short ? shortPlaceName(words, own.service) : name,
   };
