@@ -78,7 +78,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     stale: copies.some(({ stale }) => stale),
     label: words.map.city({
       // The accessible name begins with the visible text.
-      place: `${name}: ${[shown.value, note].filter(Boolean).join(', ')}`,
+      place: `${name}: ${[shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       copies: copies.length,
       tellings: copies.map(({ label: description }) => description).join('. '),
     }),

@@ -184,7 +184,7 @@ function StatusLines({
 }) {
   return sign.status?.lines.map((text, i) => (
     <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
-      {text}
+      {` ${text}`}
     </text>
   ));
 }

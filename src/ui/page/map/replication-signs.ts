@@ -42,16 +42,21 @@ export function withReplication(
 ): SignModel {
   if (!now) return sign;
   const words = map.replication;
-  const lines = linesOf(words, now);
   const drawn = (role: ReplicationRole) =>
     short ? [briefLineOf(words, role)] : linesOf(words, role);
   const room = LONGEST.flatMap(drawn).reduce((a, b) => (textWidth(b, 1) > textWidth(a, 1) ? b : a));
+  const lines = drawn(now);
+  // The accessible name begins with the visible text, in its order.
+  const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
+  const added = lines.map((line) => line && `, ${line}`).join('');
   return {
     ...sign,
-    status: { lines: drawn(now), room },
+    status: { lines, room },
     tagRoom: words.primary,
     ...(sign.leader && { leads: words.primary }),
     ...(now.role === 'primary' && now.primaries > 1 && { isRival: true }),
-    label: now.role === 'down' ? sign.label : [sign.label, ...lines].join(', '),
+    label: sign.label.includes(above)
+      ? sign.label.replace(above, () => above + added)
+      : sign.label + added,
   };
 }

@@ -24,7 +24,7 @@ export const text = {
   'try.stop-and-copy.3': 'Back to Mumbai’s old data: all payments since the dump are gone.',
   'try.slow': 'All the data, on machines too slow',
   'try.slow.see': 'The new machines keep up with the log. Nobody has tried them under load.',
-  'try.slow.1': 'No payment is missing, but Hyderabad handles 20 requests a second of 60.',
+  'try.slow.1': 'No payment is missing, but the new primary handles 20 requests a second of 60.',
   'end.only-old':
     'The new database lacks {lost|confirmed payment|confirmed payments} of {only-old}. Nobody saw an error for them.',
   'end.lost':

@@ -26,7 +26,7 @@ export const text = {
   'try.slow': 'Data poora, par machines dheemi',
   'try.slow.see': 'Nayi machines log entries sambhaal leti hain. Load par kisi ne nahi parkha.',
   'try.slow.1':
-    'Koi payment nahi khoya, par Hyderabad har second 60 mein se 20 hi nipta sakta hai.',
+    'Koi payment nahi khoya, par naya primary har second 60 mein se 20 hi nipta sakta hai.',
   'end.only-old':
     'Naye database mein {only-old} ke {lost|confirm payment|confirm payments} nahi hain. Inka error kisi ko nahi dikha.',
   'end.lost':
