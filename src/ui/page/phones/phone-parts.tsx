@@ -70,14 +70,15 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   const { balance, shown } = phone;
   if (balance === null) return <b>—</b>;
   const reply = displayValueText(words, shown, balance);
+  const label = words.phone.behindBalance({ name, balance });
   return (
     <button
       type="button"
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // A list or a text is its own accessible name, which must contain what is visible.
-      {...{ [shown ? 'title' : 'aria-label']: words.phone.behindBalance({ name, balance }) }}
+      // An accessible name must contain what is visible, so a list, a text or a system's own noun is its own name.
+      {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
       }
