@@ -258,6 +258,16 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     );
   });
 
+  test('with a bound are all answered by a service on one host', () => {
+    const { services, clients } = sites({ reads: 'local', maxAge: S, whenStale: 'refuse' }, []);
+    const simulation = played({}, [], 12 * S, {
+      services: { main: { ...services.main, hosts: ['a'] } },
+      clients: clients.filter(({ host }) => host === 'a'),
+    });
+    expect(value(simulation, 'availability', { from: 2 * S })).toBe(1);
+    expect(value(simulation, 'age')).toBeLessThan(200);
+  });
+
   test('are not used by a client with linearizable reads', () => {
     const clients = sites({}, []).clients.map((client) => ({ ...client, linearizableReads: true }));
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
