@@ -41,7 +41,7 @@ export const text = {
     'Its directions of 31 July 2026 ask for results: an RPO near zero, an RTO that the bank’s own committee approves, and a drill at least every half-year. Those passages name neither consensus nor synchronous replication. The RPO of this run: {rpo}.',
   'said.2': '“With synchronous replication nothing is ever lost.”',
   'measured.2':
-    'Only if the primary stops whenever its follower is silent. Semi-sync goes on alone, and a second fault then loses payments. Lost in this run: {lost}.',
+    'Only if the primary stops whenever its follower is silent. Semi-sync goes on alone, and loses those payments if the other site then takes over. Lost in this run: {lost}.',
   'said.3': '“A third site is a spare for disasters.”',
   'measured.3':
     'It is worth more as a vote: with a majority, failover takes about a second and cannot cause a split brain. In this run: an RTO of {rto}, and two primaries for {split-brain}.',

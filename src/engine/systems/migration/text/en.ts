@@ -24,7 +24,7 @@ export const text = {
   'try.stop-and-copy.3': 'Back to Mumbai’s old data: all payments since the dump are gone.',
   'try.slow': 'All the data, on machines too slow',
   'try.slow.see': 'The new machines keep up with the log. Nobody has tried them under load.',
-  'try.slow.1': 'No payment is missing, but the new primary handles 20 requests a second of 60.',
+  'try.slow.1': 'No payment is missing, but Hyderabad cannot keep up, and most requests time out.',
   'end.only-old':
     'The new database lacks {lost|confirmed payment|confirmed payments} of {only-old}. Nobody saw an error for them.',
   'end.lost':
@@ -56,7 +56,7 @@ export const text = {
   'variant.cut-before': 'Link cut for 10 s',
   'reading.lost': 'Payments lost',
   'reading.lost.gloss':
-    'Confirmed to a customer, and missing in the database that serves. Under dual writes: missing in the new one, and so lost at the cut-over.',
+    'Confirmed to a customer, and missing in the database that serves. Under dual writes: missing in the new one, so a cut-over would lose it.',
   'reading.unanswered': 'Not answered',
   'reading.outage': 'Longest time in which nobody was answered',
   'reading.median': 'Payment p50',

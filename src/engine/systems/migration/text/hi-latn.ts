@@ -26,7 +26,7 @@ export const text = {
   'try.slow': 'Data poora, par machines dheemi',
   'try.slow.see': 'Nayi machines log entries sambhaal leti hain. Load par kisi ne nahi parkha.',
   'try.slow.1':
-    'Koi payment nahi khoya, par naya primary har second 60 mein se 20 hi nipta sakta hai.',
+    'Koi payment nahi khoya, par Hyderabad load nahi sambhal paata, aur zyadatar requests timeout ho jaati hain.',
   'end.only-old':
     'Naye database mein {only-old} ke {lost|confirm payment|confirm payments} nahi hain. Inka error kisi ko nahi dikha.',
   'end.lost':
@@ -58,7 +58,7 @@ export const text = {
   'variant.cut-before': 'Link 10 s kata',
   'reading.lost': 'Khoye payments',
   'reading.lost.gloss':
-    'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over par kho jaayenge.',
+    'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota to kho jaate.',
   'reading.unanswered': 'Jawab nahi mila',
   'reading.outage': 'Sabse lamba time jab kisi ko jawab nahi mila',
   'reading.median': 'Payment p50',
