@@ -3,6 +3,7 @@ import { BANK } from './bank/index.ts';
 import { BIG_BILLION_DAYS } from './big-billion-days/index.ts';
 import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
+import { EDGE } from './edge/index.ts';
 import { FLIPKART } from './flipkart/index.ts';
 import { LEDGERS } from './ledgers/index.ts';
 import { IRCTC } from './irctc/index.ts';
@@ -36,6 +37,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   BIG_BILLION_DAYS,
   BANK,
   MIGRATION,
+  EDGE,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

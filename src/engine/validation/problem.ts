@@ -60,6 +60,7 @@ export type FieldConflictKind =
   /** A policy's rule sets a level to or from SERIAL, a level under Raft, or voters under Dynamo. */
   | 'serial-policy'
   | 'no-levels'
+  | 'not-local'
   | 'no-voters';
 
 export interface Problem {

@@ -139,6 +139,8 @@ export const en = {
       `${p.field} would start or end Paxos in mid-run (${p.with}). SERIAL and LOCAL_SERIAL hold for a whole run, so a policy cannot set or replace them.`,
     'no-levels': (p: { field: string; with: string }) =>
       `${p.field} sets a consistency level, but ${p.with} runs Raft, which has none: every write needs a majority. Turn that entry off, or use the mode tunable.`,
+    'not-local': (p: { field: string; with: string }) =>
+      `${p.field} applies only to local reads. Set ${p.with} to "local", or leave it out.`,
     'no-voters': (p: { field: string; with: string }) =>
       `${p.field} changes the voters, but ${p.with} runs a protocol that has none. Turn that entry off, or use the mode cp.`,
     'wallets-only': (p: { field: string; with: string }) =>

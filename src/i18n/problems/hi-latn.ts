@@ -125,6 +125,8 @@ export const hiLatn: ProblemMessages = {
       `${p.field} run ke beech mein Paxos shuru ya band kar dega (${p.with}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inhein na laga sakti hai, na hata sakti hai.`,
     'no-levels': (p) =>
       `${p.field} consistency level set karta hai, par ${p.with} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
+    'not-local': (p) =>
+      `${p.field} sirf local reads par lagta hai. ${p.with} ko "local" kijiye, ya yeh setting hata dijiye.`,
     'no-voters': (p) =>
       `${p.field} voters badalta hai, par ${p.with} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
     'wallets-only': (p) =>

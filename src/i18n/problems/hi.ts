@@ -119,6 +119,8 @@ export const hi: ProblemMessages = {
       `${p.field} रन के बीच में Paxos शुरू या बंद कर देगा (${p.with})। SERIAL और LOCAL_SERIAL पूरे रन के लिए होते हैं, इसलिए policy इन्हें न लगा सकती है, न हटा सकती है।`,
     'no-levels': (p) =>
       `${p.field} consistency level तय करता है, पर ${p.with} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
+    'not-local': (p) =>
+      `${p.field} सिर्फ़ local read पर लागू होता है। ${p.with} को "local" कीजिए, या यह सेटिंग हटा दीजिए।`,
     'no-voters': (p) =>
       `${p.field} voter बदलता है, पर ${p.with} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
     'wallets-only': (p) =>

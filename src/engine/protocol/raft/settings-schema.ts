@@ -118,6 +118,12 @@ export const raftSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettings>;
 
+function checkLocalReads(settings: RaftScenarioSettings, path: string): ValidationFailure | null {
+  if (settings.reads === 'local') return null;
+  const field = (['age', 'maxAge', 'session', 'whenStale'] as const).find((name) => settings[name]);
+  return field ? fieldConflict(`${path}.${field}`, 'not-local', `${path}.reads`) : null;
+}
+
 export function checkRaft(
   { settings, hosts }: ProtocolSetup,
   service: string,
@@ -131,6 +137,7 @@ export function checkRaft(
       'electionTimeoutMin',
       'electionTimeoutMax',
     ]) ??
+    checkLocalReads(settings as RaftScenarioSettings, path) ??
     (elapsed && checkLatency(elapsed, `${path}.elapsed`)) ??
     (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
   if (problem) return problem;

@@ -1,0 +1,149 @@
+import type { Filter, NamedReading, Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import type { NamedCut } from '../../scenario/types.ts';
+import { claimsOn } from '../system.ts';
+import type { Variant } from '../system.ts';
+import { EDGE_OFF, LIKES, REGION_OFF, SLOW_CLOCK, WALLET, pays } from './scenario.ts';
+
+const [CUT, HEAL] = [ms(20_000), ms(60_000)];
+const COUNTED = HEAL + ms(2000);
+
+const cutOf = ({ fibres }: NamedCut): Variant => ({
+  timeline: [
+    { kind: 'cut', at: CUT, fibres },
+    { kind: 'heal', at: HEAL, fibres },
+  ],
+  // No like is under way when they are counted.
+  settings: [{ path: 'clients.like-*.workload.end', value: HEAL }],
+});
+const walletOnly = { service: WALLET.service };
+
+/** Asha pays ₹400 of their ₹600, and Ravi ₹300 so many milliseconds later. */
+const race = (later: number): Variant => ({
+  only: walletOnly,
+  timeline: [
+    { ...pays('asha', 400), at: ms(3000) },
+    { ...pays('ravi', 300), at: ms(3000 + later) },
+  ],
+});
+
+export const VARIANTS: Readonly<Record<string, Variant>> = {
+  'edge-off': cutOf(EDGE_OFF),
+  'region-off': cutOf(REGION_OFF),
+  'slow-clock': { timeline: cutOf(EDGE_OFF).timeline!, settings: [SLOW_CLOCK], only: walletOnly },
+  race: race(20),
+  'no-race': race(200),
+};
+
+const median = (client: string): NamedReading => ({
+  measure: 'latency',
+  percentile: 50,
+  client,
+  to: CUT,
+  unit: 'ms',
+});
+const share = (filter: Filter): NamedReading => ({
+  measure: 'availability',
+  ...filter,
+  unit: 'share',
+});
+
+/** Leaves out the time in which the cut is detected, and requests that are still open at the repair. */
+const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
+const atEdge = { site: 'ahmedabad', ...inCut };
+const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
+const now = { site: 'ahmedabad', last: ms(2000) };
+const ofWallets = { service: 'wallets-*' };
+const CACHED = ['page-*', 'like-*'];
+
+const tooOld = { measure: 'ageViolations', ...ofWallets } as const;
+const lost = { measure: 'lostWrites', ...ofWallets } as const;
+
+export const READINGS = {
+  'pay-now': share({ ...now, client: 'pay-*' }),
+  'exact-now': share({ ...now, client: 'exact-*' }),
+  'bounded-now': share({ ...now, client: 'bounded-*' }),
+  'cached-now': share({ ...now, client: CACHED }),
+  wrong: { op: 'plus', of: [tooOld, lost], unit: 'count' },
+  'too-old': { ...tooOld, unit: 'count' },
+  lost: { ...lost, unit: 'count' },
+  stalest: { measure: 'staleness', ...ofWallets, unit: 'ms' },
+  'page-age': { measure: 'age', service: 'pages', unit: 'ms' },
+  'likes-missing': {
+    op: 'minus',
+    of: [
+      { measure: 'ok', service: LIKES.service, operation: 'write' },
+      {
+        op: 'min',
+        of: ['ahmedabad', 'lucknow'].map((host) => ({ measure: 'stored', ...LIKES, host })),
+      },
+    ],
+    unit: 'count',
+  },
+  paid: { measure: 'amount', ...WALLET, outcome: 'ok', unit: 'rupees' },
+  'pay-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'pay-*', unit: 'count' },
+  'far-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'exact-far-*', unit: 'count' },
+  'bounded-lasted': {
+    measure: 'completionTime',
+    site: 'ahmedabad',
+    client: 'bounded-*',
+    since: 'partition',
+    to: 'heal',
+    unit: 'ms',
+  },
+
+  'pay-median': median('pay-*'),
+  'exact-near-median': median('exact-near-*'),
+  'exact-far-median': median('exact-far-*'),
+  'bounded-median': median('bounded-*'),
+  'page-median': median('page-*'),
+  'like-median': median('like-*'),
+  'edge-exact': share({ ...atEdge, client: ['pay-*', 'exact-*'] }),
+  'edge-bounded': share({ ...atEdge, client: 'bounded-*' }),
+  'edge-late': { measure: 'ok', ...atEdge, client: 'bounded-*', from: ms(25_100), unit: 'count' },
+  'region-near': share({ ...inRegion, client: ['pay-*', 'exact-near-*', 'bounded-near-*'] }),
+  'region-exact': share({ ...inRegion, client: 'exact-far-*' }),
+  'region-bounded': share({ ...inRegion, client: 'bounded-far-*' }),
+  cached: share({ client: CACHED }),
+} satisfies Readings;
+
+const on = (variant: string, strategy = 'home', at = COUNTED) => {
+  const claim = claimsOn<typeof READINGS>({ variant, strategy });
+  return (reading: keyof typeof READINGS, range: number | readonly [number, number], more = {}) =>
+    claim(`${variant}-${strategy}-${reading}`, reading, range, { at, ...more });
+};
+const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
+const slow = on('slow-clock', 'home', ms(35_000));
+
+/** The replica is 0.2 to 1.2 s old at the cut, so it lasts for 3.3 to 4.3 of the 38.7 s that are measured. */
+const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
+
+export const CLAIMS = [
+  // Twice 1.5 + 5 + 0.6 ms to the leader, and a round of 2.4 ms. Another region is 26 to 31 ms further away.
+  edgeOff('pay-median', [14, 22]),
+  edgeOff('exact-near-median', [14, 22]),
+  edgeOff('exact-far-median', [60, 90]),
+  edgeOff('bounded-median', [2, 4]),
+  edgeOff('page-median', [2, 4]),
+  edgeOff('like-median', [2, 4]),
+  edgeOff('edge-exact', 0),
+  edgeOff('edge-bounded', ...FEW),
+  edgeOff('edge-late', 0),
+  regionOff('region-near', [0.99, 1]),
+  regionOff('region-exact', 0),
+  regionOff('region-bounded', ...FEW),
+  ...[edgeOff, regionOff].flatMap((cut) => [
+    cut('cached', 1),
+    cut('page-age', [39_000, 41_500]),
+    cut('likes-missing', 0),
+    cut('stalest', [0, 5000]),
+    cut('wrong', 0),
+  ]),
+  // At half speed, 5 s last for 10. Reads and writes are each about a second apart.
+  slow('stalest', [7000, 10_000]),
+  slow('too-old', [4, 32]),
+  // A write takes 41 ms from Ahmedabad to Lucknow.
+  on('race', 'everywhere', ms(4000))('paid', 700),
+  on('no-race', 'everywhere', ms(4000))('paid', 400),
+  on('race', 'home', ms(4000))('paid', 400),
+];
