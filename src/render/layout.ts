@@ -39,8 +39,8 @@ export interface SignText {
   readonly note?: string;
   /** The longest text that the leader badge beside this label may show. If undefined, the badge is only a flag icon. */
   readonly tag?: string;
-  /** Set if the label ends with status lines: the longest of them, and their number. */
-  readonly status?: { readonly room: string; readonly lines: number };
+  /** Set if the label ends with status lines: how many, and the longest text that they may have. */
+  readonly status?: { readonly lines: number; readonly room: string };
 }
 
 export interface SignBox {

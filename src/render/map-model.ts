@@ -1,6 +1,11 @@
 /** A replica's status light. `refusing`: up, but with no quorum at all; `read-only`: no write quorum. */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
+interface StatusLines {
+  readonly lines: readonly string[];
+  readonly room: string;
+}
+
 export interface SignModel {
   readonly host: string;
   readonly name: string;
@@ -24,7 +29,12 @@ export interface SignModel {
   /** A caption saying what or whose the value is, shown instead of `age`. */
   readonly note?: string;
   /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
-  readonly status?: { readonly lines: readonly string[]; readonly room: string };
+  readonly status?: StatusLines & {
+    /** The same in one line, for a map with many labels. */
+    readonly brief?: StatusLines;
+    /** Of the replicas that share a label, the one with the highest rank gives the status. */
+    readonly rank: number;
+  };
   /** True if this is one of several primaries. */
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */

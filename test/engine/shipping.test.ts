@@ -303,3 +303,16 @@ test('a link keeps transfers and takeovers, with and without their optional fiel
   const link = encodeLink({ run: { ...runOf(sites(ASYNC, [])), interventions }, playhead: 0 });
   expect(decodeLink(link.value).value.run.interventions).toEqual(interventions);
 });
+
+test.each([
+  ['age', true],
+  ['maxAge', S],
+  ['session', true],
+  ['whenStale', 'refuse'],
+])('%s is refused unless reads are local', (field, setting) => {
+  for (const reads of [{}, { reads: 'follower' }])
+    expect(() => played({ ...reads, [field]: setting }, [], 1)).toThrow(
+      `services.main.raft.${field}: contradicts`,
+    );
+  expect(() => played({ reads: 'local', [field]: setting }, [], 1)).not.toThrow();
+});

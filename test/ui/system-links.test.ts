@@ -3,9 +3,6 @@ import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/card/en.ts';
 import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/ui/panels/learn/interview-panel.tsx';
 
-/** Case studies that are named already, and get their links once they are built in. */
-const NOT_BUILT_IN_YET = ['adaptive', 'big-billion-days', 'edge', 'irctc', 'ledgers', 'whatsapp'];
-
 const builtIn = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
 const named = [
   ...Object.keys(en.card.chose),
@@ -15,9 +12,9 @@ const named = [
 ];
 
 it('the card and the interview answers name only built-in case studies', () => {
-  expect(named.filter((id) => !builtIn.includes(id) && !NOT_BUILT_IN_YET.includes(id))).toEqual([]);
+  expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 
 it('every case study is linked from the card or an interview answer', () => {
-  expect([...builtIn, ...NOT_BUILT_IN_YET].filter((id) => !named.includes(id))).toEqual([]);
+  expect(builtIn.filter((id) => !named.includes(id))).toEqual([]);
 });

@@ -17,6 +17,7 @@ import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 import { WHATIF } from './whatif/index.ts';
+import { WHATSAPP } from './whatsapp/index.ts';
 
 /** The case studies shown in the gallery and the CLI. Append only: share links refer to them by position. */
 export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
@@ -38,6 +39,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   BANK,
   MIGRATION,
   EDGE,
+  WHATSAPP,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -40,7 +40,7 @@ export const en = {
       upi: ['UPI', 'CP for money, and Pending when the outcome is unknown.'],
       paytm: ['Paytm’s wallet, in its time', 'AP up to a limit; beyond it, it refuses.'],
       irctc: ['A train seat', 'CP. The timetable: AP.'],
-      whatsapp: ['WhatsApp', 'AP: a message is accepted now, and delivered later if need be.'],
+      whatsapp: ['WhatsApp', 'A status reaches friends later, but its author at once: read-your-writes.'],
       delivery: ['A rider on the map', 'AP, with last write wins: the newest position stays.'],
       flipkart: ['A shop', 'The cart: AP. The last item and the payment: CP.'],
       trains: [
@@ -58,7 +58,7 @@ export const en = {
       ],
       edge: [
         'An edge cache',
-        'Low latency for reads that may be stale; a payment goes to the origin.',
+        'Low latency for reads that may be stale; a payment goes to the wallet’s home region.',
       ],
       ledgers: [
         'A blockchain',

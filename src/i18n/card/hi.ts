@@ -36,7 +36,7 @@ export const hi: CardMessages = {
       upi: ['UPI', 'पैसे के लिए CP। अगर नतीजा पता न हो, तो पेंडिंग।'],
       paytm: ['Paytm का वॉलेट, अपने दौर में', 'एक सीमा तक AP; उसके आगे मना करता है।'],
       irctc: ['ट्रेन की सीट', 'सीट के लिए CP, समय-सारणी के लिए AP।'],
-      whatsapp: ['WhatsApp', 'AP: मैसेज अभी ले लिया जाता है, भले बाद में पहुँचे।'],
+      whatsapp: ['WhatsApp', 'स्टेटस दोस्तों को बाद में दिखता है, पर लगाने वाले को तुरंत: read-your-writes।'],
       delivery: ['मैप पर राइडर', 'AP, last write wins के साथ: सबसे नई लोकेशन रहती है।'],
       flipkart: ['ऑनलाइन दुकान', 'कार्ट के लिए AP। आख़िरी पीस और पेमेंट के लिए CP।'],
       trains: [
@@ -52,7 +52,7 @@ export const hi: CardMessages = {
         'Cassandra',
         'हर request का अपना consistency level, और conditional write के लिए Paxos।',
       ],
-      edge: ['Edge cache', 'Read जल्दी मिलते हैं, पर stale हो सकते हैं; पेमेंट origin तक जाता है।'],
+      edge: ['Edge cache', 'Read जल्दी मिलते हैं, पर stale हो सकते हैं; पेमेंट वॉलेट के home region तक जाता है।'],
       ledgers: [
         'Blockchain',
         'Proof of work available रहता है और fork हो जाता है; वोटिंग वाली chain रुक जाती है।',

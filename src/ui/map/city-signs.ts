@@ -56,10 +56,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const speaking = own.length > 0 ? own : candidates;
   const { value, note, isNegative, cutOff } =
     speaking.find((replica) => replica.lamp !== 'crashed') ?? speaking[0]!;
-  const { status, isRival } =
-    copies.find(({ leader }) => leader) ??
-    copies.find((replica) => replica.status && replica.lamp !== 'crashed') ??
-    copies[0]!;
+  const rankOf = ({ status }: SignModel): number => status?.rank ?? -Infinity;
+  const { status, isRival } = copies.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
   return {
     host: place,

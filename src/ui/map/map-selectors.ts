@@ -33,7 +33,7 @@ export const useLayout = (
       shortName,
       value: (room ?? value).replace(/\d/g, '0'),
       tag: tagRoom,
-      status: status && { room: status.room, lines: status.lines.length },
+      status: status && { lines: status.lines.length, room: status.room },
       lamps: copies?.length ?? 1,
       ...((age ?? note) !== undefined && { aged: true, note }),
     })),

@@ -24,6 +24,9 @@ export const hasTornCities = (scenario: Scenario): boolean => {
   return hasCities(scenario) && new Set(cities).size < cities.length;
 };
 
+/** A title with more places than this gives the first, and counts the others. */
+const MOST_NAMES = 5;
+
 /**
  * Names the given sides of a partition. A city that is split shows its share of hosts, e.g. "Delhi, Bengaluru and
  * Mumbai (1/3)".
@@ -47,5 +50,6 @@ export function sideName(
       return here.length === machines.length ? name : `${name} (${here.length}/${machines.length})`;
     });
   });
+  if (within === 'title' && names.length > MOST_NAMES) return `${names[0]} +${names.length - 1}`;
   return list(names, words.and);
 }

@@ -16,7 +16,7 @@ const cutOf = ({ fibres }: NamedCut): Variant => ({
   // No like is under way when they are counted.
   settings: [{ path: 'clients.like-*.workload.end', value: HEAL }],
 });
-const walletOnly = { service: WALLET.service };
+const walletOnly = { service: 'wallets-*' };
 
 /** Asha pays ₹400 of their ₹600, and Ravi ₹300 so many milliseconds later. */
 const race = (later: number): Variant => ({
@@ -104,6 +104,7 @@ export const READINGS = {
   'region-near': share({ ...inRegion, client: ['pay-*', 'exact-near-*', 'bounded-near-*'] }),
   'region-exact': share({ ...inRegion, client: 'exact-far-*' }),
   'region-bounded': share({ ...inRegion, client: 'bounded-far-*' }),
+  'cut-too-old': { ...tooOld, from: CUT, unit: 'count' },
   cached: share({ client: CACHED }),
 } satisfies Readings;
 
@@ -139,9 +140,9 @@ export const CLAIMS = [
     cut('stalest', [0, 5000]),
     cut('wrong', 0),
   ]),
-  // At half speed, 5 s last for 10. Reads and writes are each about a second apart.
+  // At half speed, 5 s last for 10. Two clients read once a second, and their keys change as often.
   slow('stalest', [7000, 10_000]),
-  slow('too-old', [4, 32]),
+  slow('cut-too-old', [12, 20]),
   // A write takes 41 ms from Ahmedabad to Lucknow.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),

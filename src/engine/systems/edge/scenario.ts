@@ -62,9 +62,8 @@ const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
   const initial = { ...(id === 'mumbai' && { wallet: 600 }), ...Object.fromEntries(own) };
   return [`wallets-${id}`, logIn(id, initial, { maxAge: ms(5000) })];
 });
-export const onWallets = (field: string, value: Setting['value']): Setting[] => [
-  { path: `services.wallets-*.${field}`, value },
-];
+export const onWallets = (field: string, value: Setting['value']): Setting[] =>
+  WALLETS.map(([id]) => ({ path: `services.${id}.${field}`, value }));
 
 type Focus = typeof WALLET;
 const walletAt = (edge: string): Focus => ({
@@ -103,13 +102,21 @@ const CUSTOMERS = EDGES.flatMap(({ id, near, far }, index): ClientSettings[] => 
   ];
 });
 
-const named = (id: string, fibres: string[]): NamedCut => ({ id, fibres, groups: [] });
-export const EDGE_OFF = named('edge-off', ['ahmedabad-mumbai']);
-export const REGION_OFF = named('region-off', ['mumbai-hyderabad']);
-export const CLOUD_OFF = named(
-  'cloud-off',
-  REGIONS.map(({ id }) => `${id}-hyderabad`),
-);
+const cutOff = (id: string, fibre: string, name: string, hosts: string[]): NamedCut => ({
+  id,
+  fibres: [fibre],
+  groups: [
+    { name, hosts },
+    { name: 'all-others', hosts: HOSTS.filter((host) => !hosts.includes(host)) },
+  ],
+});
+export const EDGE_OFF = cutOff('edge-off', 'ahmedabad-mumbai', 'ahmedabad', ['ahmedabad']);
+export const REGION_OFF = cutOff('region-off', 'mumbai-hyderabad', 'mumbai-region', [
+  'ahmedabad',
+  'goa',
+  ...racksOf('mumbai'),
+]);
+const CLOUD_OFF = { id: 'cloud-off', fibres: REGIONS.map(({ id }) => `${id}-hyderabad`), groups: [] };
 
 /** Half speed. An age is a difference of two readings of one clock, so an offset would change nothing. */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };

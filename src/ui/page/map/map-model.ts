@@ -27,7 +27,7 @@ import type { SignedAtlas } from '../../map/use-atlas.ts';
 import { sideName } from '../../text/sides.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';
-import { withReplication } from './replication-signs.ts';
+import { withBriefStatus, withReplication } from './replication-signs.ts';
 
 export type MapState = Pick<
   State,
@@ -62,8 +62,9 @@ export function mapModel(
       : signs(words, state, replicas, short, far).map((sign) =>
           withReplication(words, byKind(sign), state.slice.replication?.[sign.host], short),
         );
+  const gathered = withBriefStatus(gather?.(words, visibleSigns) ?? visibleSigns);
   return {
-    signs: gather?.(words, visibleSigns) ?? visibleSigns,
+    signs: short ? fewEnough(gathered, state) : gathered,
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
       const name = personName(words, phone.client);
@@ -79,6 +80,20 @@ export function mapModel(
     chips: chips(words, state),
     counter: counter(words, state),
   };
+}
+
+/** More labels of one service than this cover each other on a phone, and in presenter view. */
+const MAX_LARGE_SIGNS = 7;
+
+/** Of too many labels, keeps those of leaders, of the phones' hosts, and of hosts that are not running. */
+function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
+  if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
+  const asked = scenario.clients
+    .filter(({ id }) => slice.phones.some(({ client }) => client === id))
+    .map(({ host }) => host);
+  const matters = ({ host, leader, lamp }: SignModel): boolean =>
+    leader || asked.includes(host) || lamp === 'crashed' || lamp === 'paused';
+  return all.filter((sign) => (sign.copies ?? [sign]).some(matters));
 }
 
 /** Placeholder that gives a value label a fixed width, whatever text clients write. */

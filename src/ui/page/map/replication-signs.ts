@@ -6,6 +6,8 @@ import type { ReplicationRole } from '../../../worker/shared/slice-types.ts';
 
 type Words = Messages['map']['replication'];
 
+const secondsOf = (micros: number): string => (micros / 1e6).toFixed(1);
+
 function linesOf(words: Words, now: ReplicationRole): readonly [string, string] {
   if (now.role === 'down') return [words.down, ''];
   if (now.role === 'primary')
@@ -15,16 +17,43 @@ function linesOf(words: Words, now: ReplicationRole): readonly [string, string] 
   if (!now.lag) return [words.follower, words.noPrimary];
   const { time, entries } = now.lag;
   return [
-    words.lag({ seconds: (time / 1e6).toFixed(1) }),
+    words.lag({ seconds: secondsOf(time) }),
     entries === 0 ? words.upToDate : words.behind({ n: entries }),
   ];
 }
 
-/** A small map has room for one short line. */
-function briefLineOf(words: Words, now: ReplicationRole): string {
-  if (now.role !== 'follower' || !now.lag) return linesOf(words, now)[0];
-  return words.lagShort({ seconds: (now.lag.time / 1e6).toFixed(1) });
+function briefOf(words: Words, now: ReplicationRole): string {
+  if (now.role !== 'follower') return linesOf(words, now)[0];
+  return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag.time) }) : words.noPrimaryBrief;
 }
+
+/** A city's label shows its primary, or else the running follower that is furthest behind. */
+function rankOf(now: ReplicationRole): number {
+  if (now.role === 'down') return -1;
+  return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
+}
+
+const widest = (texts: readonly string[]): string =>
+  texts.reduce((a, b) => (textWidth(b, 1) > textWidth(a, 1) ? b : a));
+
+const spoken = (lines: readonly string[]): string =>
+  lines.map((line) => line && `, ${line}`).join('');
+
+/** With more labels than this, two status lines on each would hide the map. */
+const MOST_IN_FULL = 4;
+
+export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
+  signs.filter(({ status }) => status).length <= MOST_IN_FULL
+    ? signs
+    : signs.map(({ status, ...sign }) => ({
+        ...sign,
+        ...(status && {
+          status: { ...status, ...status.brief },
+          label: sign.label.replace(spoken(status.lines), () =>
+            spoken((status.brief ?? status).lines),
+          ),
+        }),
+      }));
 
 /** The roles with the longest lines, so that a label keeps its size while the lag changes. */
 const LONGEST: readonly ReplicationRole[] = [
@@ -42,16 +71,19 @@ export function withReplication(
 ): SignModel {
   if (!now) return sign;
   const words = map.replication;
-  const drawn = (role: ReplicationRole) =>
-    short ? [briefLineOf(words, role)] : linesOf(words, role);
-  const room = LONGEST.flatMap(drawn).reduce((a, b) => (textWidth(b, 1) > textWidth(a, 1) ? b : a));
-  const lines = drawn(now);
+  const brief = {
+    lines: [briefOf(words, now)],
+    room: widest(LONGEST.map((role) => briefOf(words, role))),
+  };
+  const { lines, room } = short
+    ? brief
+    : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
   // The accessible name begins with the visible text, in its order.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
-  const added = lines.map((line) => line && `, ${line}`).join('');
+  const added = spoken(lines);
   return {
     ...sign,
-    status: { lines, room },
+    status: { lines, room, brief, rank: rankOf(now) },
     tagRoom: words.primary,
     ...(sign.leader && { leads: words.primary }),
     ...(now.role === 'primary' && now.primaries > 1 && { isRival: true }),

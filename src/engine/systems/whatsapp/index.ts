@@ -1,0 +1,16 @@
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
+import { CONTROLS } from './controls.ts';
+import { whatsapp } from './scenario.ts';
+import { STORY } from './story.ts';
+
+export const WHATSAPP: SystemRecord = {
+  scenario: whatsapp,
+  teaches: 'staleness',
+  variants: VARIANTS,
+  readings: READINGS,
+  claims: CLAIMS,
+  preview: { variant: 'mumbai-off' },
+  ...CONTROLS,
+  ...STORY,
+};
