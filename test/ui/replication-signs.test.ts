@@ -24,7 +24,15 @@ function pageAfter(...interventions: Intervention[]) {
   simulation.runUntil(NOW);
   const slice = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
-  const state = { ...first, openingStep: null, scenario: edge, run, mode: 'cp', slice, playhead: NOW };
+  const state = {
+    ...first,
+    openingStep: null,
+    scenario: edge,
+    run,
+    mode: 'cp',
+    slice,
+    playhead: NOW,
+  };
   const frames = simulation.replicas.map(({ slot, up }) => ({
     ...simulation.facts(slot),
     up,
@@ -50,8 +58,11 @@ test('a small map keeps the labels of the primary, the phones’ hosts and a cra
 
 test('in a partition, the caption says that local reads may be stale', () => {
   const { state } = pageAfter(cut(...EDGE_OFF.fibres));
-  expect(captionText(en, state).main).toMatch(/Writes need a majority; local reads may be stale\.$/);
-  for (const words of [hiLatn, hi]) expect(captionText(words, state).main).toContain('local read stale');
+  expect(captionText(en, state).main).toMatch(
+    /Writes need a majority; local reads may be stale\.$/,
+  );
+  for (const words of [hiLatn, hi])
+    expect(captionText(words, state).main).toContain('local read stale');
 });
 
 test('a side with many places is titled by the first and a count', () => {

@@ -40,7 +40,10 @@ export const en = {
       upi: ['UPI', 'CP for money, and Pending when the outcome is unknown.'],
       paytm: ['Paytm’s wallet, in its time', 'AP up to a limit; beyond it, it refuses.'],
       irctc: ['A train seat', 'CP. The timetable: AP.'],
-      whatsapp: ['WhatsApp', 'A status reaches friends later, but its author at once: read-your-writes.'],
+      whatsapp: [
+        'WhatsApp',
+        'A status reaches friends later, but its author at once: read-your-writes.',
+      ],
       delivery: ['A rider on the map', 'AP, with last write wins: the newest position stays.'],
       flipkart: ['A shop', 'The cart: AP. The last item and the payment: CP.'],
       trains: [

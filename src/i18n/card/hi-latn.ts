@@ -48,7 +48,10 @@ export const hiLatn: CardMessages = {
       upi: ['UPI', 'Paise ke liye CP. Agar nateeja pata na ho, toh Pending.'],
       paytm: ['Paytm ka wallet, apne daur mein', 'Ek limit tak AP; uske aage mana karta hai.'],
       irctc: ['Train ki seat', 'Seat ke liye CP, timetable ke liye AP.'],
-      whatsapp: ['WhatsApp', 'Status doston ko baad mein dikhta hai, par lagane wale ko turant: read-your-writes.'],
+      whatsapp: [
+        'WhatsApp',
+        'Status doston ko baad mein dikhta hai, par lagane wale ko turant: read-your-writes.',
+      ],
       delivery: ['Map par rider', 'AP, last write wins ke saath: sabse nayi location rehti hai.'],
       flipkart: ['Online dukaan', 'Cart ke liye AP. Aakhri piece aur payment ke liye CP.'],
       trains: [

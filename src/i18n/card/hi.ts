@@ -52,7 +52,10 @@ export const hi: CardMessages = {
         'Cassandra',
         'हर request का अपना consistency level, और conditional write के लिए Paxos।',
       ],
-      edge: ['Edge cache', 'Read जल्दी मिलते हैं, पर stale हो सकते हैं; पेमेंट वॉलेट के home region तक जाता है।'],
+      edge: [
+        'Edge cache',
+        'Read जल्दी मिलते हैं, पर stale हो सकते हैं; पेमेंट वॉलेट के home region तक जाता है।',
+      ],
       ledgers: [
         'Blockchain',
         'Proof of work available रहता है और fork हो जाता है; वोटिंग वाली chain रुक जाती है।',

@@ -116,7 +116,11 @@ export const REGION_OFF = cutOff('region-off', 'mumbai-hyderabad', 'mumbai-regio
   'goa',
   ...racksOf('mumbai'),
 ]);
-const CLOUD_OFF = { id: 'cloud-off', fibres: REGIONS.map(({ id }) => `${id}-hyderabad`), groups: [] };
+const CLOUD_OFF = {
+  id: 'cloud-off',
+  fibres: REGIONS.map(({ id }) => `${id}-hyderabad`),
+  groups: [],
+};
 
 /** Half speed. An age is a difference of two readings of one clock, so an offset would change nothing. */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
@@ -143,7 +147,10 @@ export const edge: Scenario = {
   hosts: HOSTS.map((id) => ({ id, site: id })),
   services: {
     ...Object.fromEntries(WALLETS),
-    pages: { ...logIn(CLOUD.id, { price: 500 }, { age: true }), keys: { price: { kind: 'board' } } },
+    pages: {
+      ...logIn(CLOUD.id, { price: 500 }, { age: true }),
+      keys: { price: { kind: 'board' } },
+    },
     likes: {
       mode: 'ap',
       hosts: HOSTS,

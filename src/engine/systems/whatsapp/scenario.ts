@@ -124,7 +124,11 @@ const cutOff = (id: string, name: string, hosts: string[]): NamedCut => ({
   ],
 });
 export const MUMBAI_OFF = cutOff('mumbai-off', 'mumbai', ['mumbai']);
-export const BACKBONE: NamedCut = { id: 'everything', fibres: FIBRES.map(({ id }) => id), groups: [] };
+export const BACKBONE: NamedCut = {
+  id: 'everything',
+  fibres: FIBRES.map(({ id }) => id),
+  groups: [],
+};
 
 export const whatsapp: Scenario = {
   version: 1,
