@@ -14,7 +14,7 @@ export interface Palette {
   readonly ink: string;
   readonly act: string;
   readonly casing: string;
-  readonly edge: string;
+  readonly outline: string;
   readonly glow: string;
   readonly font: string;
 }
@@ -274,7 +274,7 @@ const paintLabel = (
   ctx.fillStyle = palette.page;
   ctx.fill();
   ctx.lineWidth = 1.2;
-  ctx.strokeStyle = palette.edge;
+  ctx.strokeStyle = palette.outline;
   ctx.stroke();
   ctx.font = `700 ${size}px ${palette.font}`;
   ctx.textAlign = 'center';

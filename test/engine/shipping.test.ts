@@ -312,7 +312,7 @@ test.each([
 ])('%s is refused unless reads are local', (field, setting) => {
   for (const reads of [{}, { reads: 'follower' }])
     expect(() => played({ ...reads, [field]: setting }, [], 1)).toThrow(
-      `services.main.raft.${field}: contradicts`,
+      `"services.main.raft.${field}","parameters":{"how":"not-local"`,
     );
   expect(() => played({ reads: 'local', [field]: setting }, [], 1)).not.toThrow();
 });

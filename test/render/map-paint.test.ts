@@ -22,7 +22,7 @@ const palette: Palette = {
   ink: 'ink',
   act: 'act',
   casing: 'casing',
-  edge: 'edge',
+  outline: 'edge',
   glow: 'glow',
   font: 'sans',
 };

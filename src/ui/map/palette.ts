@@ -11,7 +11,7 @@ export const readPalette = (probe: HTMLElement): Palette => {
     ink: colour('--ink'),
     act: colour('--act'),
     casing: colour('--casing'),
-    edge: colour('--edge'),
+    outline: colour('--edge'),
     glow: colour('--glow'),
     font: getComputedStyle(probe).fontFamily,
   };

@@ -55,7 +55,7 @@ const missing = (client: string): NamedReading => ({
   ],
   unit: 'share',
 });
-const slowest = (client: string): NamedReading => ({
+const slowest = (client: string | string[]): NamedReading => ({
   measure: 'latency',
   percentile: 100,
   client,
@@ -75,7 +75,7 @@ export const READINGS = {
   'near-missing': missing('near-*'),
   'middle-missing': missing('middle-*'),
   'far-missing': missing('far-*'),
-  slowest: { ...slowest('*'), ...ownReads },
+  slowest: slowest(TRAVELLERS),
   'middle-slowest': slowest('middle-*'),
   'far-slowest': slowest('far-*'),
   'went-back': { measure: 'regressions', unit: 'count' },

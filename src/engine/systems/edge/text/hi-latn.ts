@@ -1,13 +1,13 @@
 export const text = {
   name: 'Edge, region, cloud',
   about:
-    'Sabse paas ki machine 3 ms mein jawab deti hai. Cable kat jaye, to woh kya bata sakti hai?',
+    'Sabse paas ki machine 3 ms mein jawab deti hai. Cable kat jaye, toh woh kya bata sakti hai?',
   summary:
     'Chaar edges teen regions se jude hain, aur regions ek cloud se. Edge page dikhata hai, like leta hai, aur zyada se zyada 5 s purana balance batata hai: yeh bounded staleness hai. Payment wallet ke home region tak jaata hai. Asha aur Ravi ke saajhe wallet mein ₹600 hain, aur uska home Mumbai hai. Yeh ek saral model hai, kisi company se juda nahi.',
-  why: 'Sabse paas ki machine sabse pehle jawab deti hai, par jo khabar us tak pahunchi nahi, woh use pata nahi.',
+  why: 'Sabse paas ki machine sabse pehle jawab deti hai, par jo khabar us tak pahunchi nahi, woh usko pata nahi.',
   'try.edge-off': 'Ek edge ko kaat dijiye',
   'try.edge-off.see': 'Dekhiye, Ahmedabad kin requests ka jawab deta rehta hai.',
-  'try.edge-off.1': 'Payment turant ruk gaye: unhe Mumbai ka primary chahiye.',
+  'try.edge-off.1': 'Payment turant ruk gaye: unko Mumbai ka primary chahiye.',
   'try.edge-off.2': 'Asha ko balance ab bhi milta hai, aur yeh bhi ki woh kitna purana hai.',
   'try.edge-off.3': 'Replica ab 5 s se zyada purana hai, isliye mana karta hai.',
   'try.page': 'Wahi cable kati, ab page dekhiye',
@@ -24,9 +24,9 @@ export const text = {
   'try.everywhere.1': 'Dono edges ko ₹600 dikhe, aur dono ne haan kar di.',
   'try.slow-clock': 'Dheemi ghadi wala edge',
   'try.slow-clock.see': 'Ahmedabad ki ghadi aadhi raftaar se chalti hai.',
-  'try.slow-clock.1': 'Ravi ne ₹400 diye. Ahmedabad kata hua hai, use khabar nahi mili.',
+  'try.slow-clock.1': 'Ravi ne ₹400 diye. Ahmedabad kata hua hai, usko khabar nahi mili.',
   'try.slow-clock.2':
-    '7 s baad bhi Asha ko ₹600 dikhte hain, aur edge unhe 5 s se kam purana batata hai.',
+    '7 s baad bhi Asha ko ₹600 dikhte hain, aur edge unko 5 s se kam purana batata hai.',
   'end.edge-off':
     'Kate hue edge par page aur like chalte rahe. Balance {bounded-lasted} tak mila, aur payment turant ruk gaye.',
   'end.page': 'Edge page dikhata raha, jo {page-age} tak purana tha.',
@@ -35,19 +35,19 @@ export const text = {
   'end.overspent':
     '₹600 ke wallet se {paid} nikal gaye. Network theek ho, tab bhi paise ka ek hi home hona chahiye.',
   'end.too-old':
-    '{too-old} baar balance bataye gaye se purana nikla, {stalest} tak. Ghadi galat, to seema bhi galat.',
+    '{too-old} baar balance bataye gaye se purana nikla, {stalest} tak. Ghadi galat, toh seema bhi galat.',
   'end.refused':
     'Ahmedabad mein {pay-refused} payment ka jawab nahi mila. Inke liye edge ko home region chahiye.',
   'end.calm':
     'Payment ki median latency {pay-median} rahi. Koi balance bataye gaye se purana nahi tha.',
   'end.nothing': 'Abhi kisi ne payment nahi kiya.',
-  'said.1': '“Apna region na mile, to saare regions se pooch lo.”',
+  'said.1': '“Apna region na mile, toh saare regions se pooch lo.”',
   'measured.1':
     'Un tak bhi wahi cable jaati hai. Ahmedabad se doosre regions ke exact reads, jinka jawab nahi mila: {far-refused}.',
   'said.2': '“Paise ke liye paas mein strong consistency, aur duniya bhar mein eventual.”',
   'measured.2':
     'Yeh tabhi safe hai jab har wallet ka ek hi home ho. Warna bina partition ke bhi paisa do baar nikalta hai. Is run mein ₹600 mein se diye gaye: {paid}.',
-  'said.3': '“5G aur edge ho, to har kaam 1 se 10 ms mein hota hai.”',
+  'said.3': '“5G aur edge ho, toh har kaam 1 se 10 ms mein hota hai.”',
   'measured.3':
     'Sirf wahi, jo stale ho sakta hai. Page {page-median} mein aaya, aur doosre region ka exact balance {exact-far-median} mein. Tez 5G kati cable nahi jodta.',
   choices: 'Payment kaun manzoor kare?',
@@ -77,7 +77,7 @@ export const text = {
     'Pichhle 2 s mein Ahmedabad mein inki availability. Dono ka jawab edge khud deta hai.',
   'reading.wrong': 'Tooti guarantee',
   'reading.wrong.gloss':
-    'Woh balance jo bataye gaye se purane the, aur woh confirmed payments jo kho gaye.',
+    'Woh balance jo bataye gaye se purane nikle, aur woh confirmed payments jo kho gaye.',
   'reading.too-old': 'Bataye gaye se purane balance',
   'reading.lost': 'Khoye hue payments',
   'reading.stalest': 'Sabse stale balance',

@@ -1,16 +1,16 @@
 export const text = {
   name: 'WhatsApp status',
-  about: 'Doston ko aapki post der se dikhe, to chalega. Par agar aapko hi na dikhe?',
+  about: 'Doston ko aapki post der se dikhe, toh chalega. Par agar aapko hi na dikhe?',
   summary:
-    'Post likhne wale ke home region mein save hoti hai, aur baaki regions ko batch mein jaati hai: paas walon ko har 0.3 s, beech walon ko har 3 s, aur sabse door walon ko har 20 s mein. Map dikhata hai ki kis region ke paas Asha ki kitni posts hain. Yeh samay hamare maane hue hain. Yeh ek saral model hai, WhatsApp ya Meta se juda nahi.',
-  why: 'Dost ki post der se aaye, to pata nahi chalta. Apni post gayab ho, to turant pata chalta hai.',
+    'Post likhne wale ke home region mein save hoti hai, aur baaki regions ko batch mein jaati hai: paas walon ko har 0.3 s, beech walon ko har 3 s, aur sabse door walon ko har 20 s mein. Map dikhata hai ki kis region ke paas Asha ki kitni posts hain. Yeh time hamare maane hue hain. Yeh ek saral model hai, WhatsApp ya Meta se juda nahi.',
+  why: 'Dost ki post der se aaye, toh pata nahi chalta. Apni post gayab ho, toh turant pata chalta hai.',
   'try.vanishes': 'Post kijiye, safar kijiye, phir dekhiye',
   'try.vanishes.see': 'Eventual consistency: har region wahi batata hai jo uske paas hai.',
   'try.vanishes.1': 'Asha ne Mumbai mein post ki. Paas ke regions ko woh pehle milti hai.',
   'try.vanishes.2': 'Kolkata mein uski apni post gayab hai: batch abhi aaya nahi.',
   'try.session': 'Wahi safar, read-your-writes ke saath',
   'try.session.see': 'Phone yaad rakhta hai ki usne Raft log kahan tak dekha hai.',
-  'try.session.1': 'Confirmation ke saath Asha ke phone ko post ka log index milta hai.',
+  'try.session.1': 'Confirmation ke saath Asha ke phone ko post ka Raft log index milta hai.',
   'try.session.2':
     'Kolkata us index se peeche hai, isliye Mumbai se poochta hai. Asha ko apni post dikhti hai.',
   'try.cut': 'Mumbai kata ho, tab safar kijiye',
@@ -43,12 +43,12 @@ export const text = {
     '“October 2021 mein regions chalte rahe, aur paas ke doston ko ek doosre ki posts dikhti rahin.”',
   'measured.1':
     'WhatsApp lagbhag chhe ghante har jagah band tha. Pehle backbone gira, aur usi wajah se routes hataye gaye. Is run mein jin requests ko route nahi mila: {withdrawn}.',
-  'said.2': '“AP design ki wajah se recovery jaldi hui. CP hota, to 12 ghante aur lagte.”',
+  'said.2': '“AP design ki wajah se recovery jaldi hui. CP hota, toh 12 ghante aur lagte.”',
   'measured.2':
-    'Routes hat jayein, to teenon vikalp kisi ko jawab nahi dete. 12 ghante wali baat ka koi source nahi hai.',
+    'Routes hat jayein, toh teenon vikalp kisi ko jawab nahi dete. 12 ghante wali baat ka koi source nahi hai.',
   'said.3': '“Status 30 s ke andar duniya bhar mein dikh jaata hai.”',
   'measured.3':
-    'Yahan bhi, hamari settings se, agar partition na ho. Asli samay public nahi hain. Is run ka sabse stale read: {stalest}.',
+    'Yahan bhi, hamari settings se, agar partition na ho. Asli time public nahi hain. Is run ka sabse stale read: {stalest}.',
   choices: 'Read ki guarantee kya ho?',
   'choice.eventual': 'Eventual',
   'choice.eventual.gloss': 'stale chalega',
