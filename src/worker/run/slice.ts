@@ -153,11 +153,6 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
   return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
 }
 
-/** A policy that is off is shown only if it is about levels, since the level in force is still worth showing. */
-const showsPolicy = ({ settings: { policy } }: Focus): boolean =>
-  policy !== undefined &&
-  (!policy.off || policy.rules.some(({ read, write }) => (read ?? write) !== undefined));
-
 /** Bounds the size of a summary under a policy that oscillates. */
 const POLICY_CHANGES = 2000;
 
@@ -247,7 +242,7 @@ export function takeSlice(
     groups,
     ...refusingIn(simulation, scenario, groups),
     ...skippedOf(simulation),
-    ...(showsPolicy(focus) && {
+    ...(focus.settings.policy && {
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
     }),
     ...congestionOf(simulation),

@@ -5,6 +5,7 @@ import { SECOND } from '../../../engine/internal.ts';
 import { loadPolicyMessages } from '../../../i18n/catalogues.ts';
 import { wholeSeconds } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { AS_IMAGE } from '../../map/roles.ts';
@@ -100,6 +101,11 @@ const RECENT: Micros = 12 * SECOND;
 export function RecentPolicy() {
   const says = useLazy(loadPolicyMessages);
   const from = useApp(({ slice }) => Math.max(0, slice.time - RECENT));
+  // The replicas' labels already show what other rules do, and the chart would cover them on a phone.
+  const setsLevels = useApp(({ scenario }) =>
+    focusOf(scenario).settings.policy?.rules.some(({ read, write }) => read ?? write),
+  );
+  if (!setsLevels) return null;
   return (
     <div className="policy-recent" data-map-overlay="">
       <p>{says?.recent({ time: wholeSeconds(RECENT) })} →</p>
