@@ -137,7 +137,7 @@ export function checkRaft(
       'electionTimeoutMin',
       'electionTimeoutMax',
     ]) ??
-    checkLocalReads(settings as RaftScenarioSettings, path) ??
+    checkLocalReads(settings, path) ??
     (elapsed && checkLatency(elapsed, `${path}.elapsed`)) ??
     (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
   if (problem) return problem;
