@@ -1,6 +1,7 @@
 /** Log shipping: learners with a pace, takeovers, transfers and local reads, on two or three sites. */
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
+import type { Operand } from '../../src/engine/reading/types.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { invariantsOf } from '../../src/engine/scenario/invariants-of.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
@@ -10,14 +11,14 @@ import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
 const cut = (at: number) => ({ kind: 'cut', at, fibres: ['a-b', 'a-c'] });
 const heal = (at: number) => ({ kind: 'heal', at, fibres: ['a-b', 'a-c'] });
 const takeover = (at: number, host: string, more = {}) => ({
-  kind: 'takeover',
+  kind: 'takeover' as const,
   at,
   service: 'main',
   host,
   ...more,
 });
 const transfer = (at: number, host: string, more = {}) => ({
-  kind: 'transfer',
+  kind: 'transfer' as const,
   at,
   service: 'main',
   host,
@@ -31,7 +32,7 @@ function played(raft: object, timeline: object[], until = 12 * S, more = {}): Si
   return simulation;
 }
 const value = (simulation: Simulation, measure: string, more = {}) =>
-  evaluate({ measure, ...more }, simulation).value;
+  evaluate({ measure, ...more } as Operand, simulation).value;
 const leaders = (simulation: Simulation) =>
   ['a', 'b', 'c'].filter((_, slot) => simulation.facts(slot)?.role === 'leader');
 const applied = (simulation: Simulation, slot: number) => simulation.facts(slot)!.lastApplied;
@@ -301,7 +302,8 @@ test('a link keeps transfers and takeovers, with and without their optional fiel
     takeover(5 * S, 'b', { hosts: ['b', 'c'], delay: S }),
   ];
   const link = encodeLink({ run: { ...runOf(sites(ASYNC, [])), interventions }, playhead: 0 });
-  expect(decodeLink(link.value).value.run.interventions).toEqual(interventions);
+  const decoded = link.ok ? decodeLink(link.value) : link;
+  expect(decoded.ok && decoded.value.run.interventions).toEqual(interventions);
 });
 
 test.each([
