@@ -29,7 +29,7 @@ export const text = {
   'end.page': 'The edge went on serving its page, up to {page-age} old.',
   'end.region-off':
     'Ahmedabad lost no payment, only {far-refused|exact read|exact reads} of other regions’ wallets.',
-  'end.overspent': 'A wallet of ₹600 paid {paid}. Money needs one home, even on a calm day.',
+  'end.overspent': 'A wallet of ₹600 paid {paid}. Money needs one home.',
   'end.too-old':
     '{too-old|balance was|balances were} older than stated, up to {stalest}. The bound is only as good as the clock.',
   'end.refused':

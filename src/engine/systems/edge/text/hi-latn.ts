@@ -32,8 +32,7 @@ export const text = {
   'end.page': 'Edge page dikhata raha, jo {page-age} tak purana tha.',
   'end.region-off':
     'Ahmedabad ka koi payment nahi ruka. Sirf doosre regions ke wallets ke {far-refused} exact read reh gaye.',
-  'end.overspent':
-    '₹600 ke wallet se {paid} nikal gaye. Network theek ho, tab bhi paise ka ek hi home hona chahiye.',
+  'end.overspent': '₹600 ke wallet se {paid} nikal gaye. Paise ka ek hi home hona chahiye.',
   'end.too-old':
     '{too-old} baar balance bataye gaye se purana nikla, {stalest} tak. Ghadi galat, toh seema bhi galat.',
   'end.refused':

@@ -29,7 +29,7 @@ export const text = {
   'end.page': 'Edge पेज दिखाता रहा, जो {page-age} तक पुराना था।',
   'end.region-off':
     'अहमदाबाद का कोई पेमेंट नहीं रुका। सिर्फ़ दूसरे region के वॉलेट के {far-refused} exact read रह गए।',
-  'end.overspent': '₹600 के वॉलेट से {paid} निकल गए। नेटवर्क ठीक हो, तब भी पैसे का एक ही home होना चाहिए।',
+  'end.overspent': '₹600 के वॉलेट से {paid} निकल गए। पैसे का एक ही home होना चाहिए।',
   'end.too-old': '{too-old} बार बैलेंस बताए गए से पुराना निकला, {stalest} तक। घड़ी ग़लत, तो सीमा भी ग़लत।',
   'end.refused':
     'अहमदाबाद में {pay-refused} पेमेंट का जवाब नहीं मिला। इनके लिए edge को home region चाहिए।',
