@@ -48,6 +48,8 @@ const chatter: ReplicaScript = (state, input, out) => {
       out.send((state.self + 1) % 3, { kind: 'pong' });
       break;
     case 'configure':
+    case 'transfer':
+    case 'takeover':
   }
 };
 

@@ -1,6 +1,6 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { BUILT_IN } from '../../src/engine/index.ts';
+import { BUILT_IN, needsLog } from '../../src/engine/index.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
 import { problemsOf } from '../../src/store/editor/draft.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
@@ -22,15 +22,19 @@ it('a new intervention of each kind is valid in every scenario that supports the
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
+      // Its strategies send the clients to services on different hosts, so no move suits them all.
+      if (kind === 'move' && scenario.name === 'migration') continue;
       const next = defaultIntervention(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);
       if (!next) {
-        const hasOneRule = kind === 'switch' && scenario.name === 'upi';
+        const isRaftOnly =
+          scenario.name === 'bank' || Object.values(scenario.services).every(needsLog);
+        const hasOneRule = kind === 'switch' && isRaftOnly;
         expect(hasOneRule || (needsPhone && scenario.clients.length === 0)).toBe(true);
         continue;
       }
       const timeline = [...scenario.timeline, next];
-      expect(problemsOf({ ...scenario, timeline })).toEqual([]);
+      expect.soft(problemsOf({ ...scenario, timeline }), `${kind} in ${scenario.name}`).toEqual([]);
     }
   }
 });

@@ -37,6 +37,18 @@ function leftCut({ timeline }: Scenario): string[] {
   return [...cut];
 }
 
+/** A strategy may move a service to other hosts, and the timeline must be valid under each strategy. */
+function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
+  const { hosts } = draft.services[service]!;
+  const moves = Object.values(draft.strategies ?? {})
+    .flat()
+    .filter(({ path }) => path === `services.${service}.hosts`);
+  const common = hosts.filter((host) =>
+    moves.every(({ value }) => Array.isArray(value) && value.includes(host)),
+  );
+  return common.length > 0 ? common : [...hosts];
+}
+
 /** Suggests the next timeline entry: a heal if links are cut, else a cut, or a crash if there are no links. */
 export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
@@ -81,17 +93,22 @@ export function defaultIntervention(
       if (fibre === undefined) return null;
       return { kind, at, path: setPath({ what: 'loss', id: fibre }), value: 0.05 };
     case 'members': {
-      const [service] = Object.entries(draft.services);
-      return service ? { kind, at, service: service[0], hosts: [...service[1].hosts] } : null;
+      const [service] = Object.keys(draft.services);
+      if (service === undefined) return null;
+      return { kind, at, service, hosts: hostsInEveryStrategy(draft, service) };
     }
     case 'transfer':
     case 'takeover': {
-      const [service] = Object.entries(draft.services);
-      const last = service?.[1].hosts.at(-1);
-      return service && last ? { kind, at, service: service[0], host: last } : null;
+      const [service] = Object.keys(draft.services);
+      const last = service && hostsInEveryStrategy(draft, service).at(-1);
+      return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      const service = Object.entries(draft.services).find(([, one]) => !needsLog(one));
+      // A policy that changes the voters works only under Raft.
+      const service = Object.entries(draft.services).find(
+        ([, one]) =>
+          !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),
+      );
       if (!service) return null;
       const [id, { mode }] = service;
       return { kind, at, service: id, mode: modePreset(mode).numbers === 'fixed' ? 'cp' : 'ap' };
@@ -113,7 +130,8 @@ function defaultClientIntervention(
   const service = phone && draft.services[phone.service];
   if (!phone || !service) return null;
   if (kind === 'move') {
-    const host = service.hosts.find((each) => each !== phone.host) ?? service.hosts[0];
+    const hosts = hostsInEveryStrategy(draft, phone.service);
+    const host = hosts.find((each) => each !== phone.host) ?? hosts[0];
     return host === undefined ? null : { kind, at, client: phone.id, host };
   }
   if (kind === 'answer') return { kind, at, client: phone.id };
