@@ -58,7 +58,7 @@ export const text = {
   'variant.cut-before': 'Link 10 s kata',
   'reading.lost': 'Khoye payments',
   'reading.lost.gloss':
-    'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota to kho jaate.',
+    'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota toh kho jaate.',
   'reading.unanswered': 'Jawab nahi mila',
   'reading.outage': 'Sabse lamba time jab kisi ko jawab nahi mila',
   'reading.median': 'Payment p50',
