@@ -109,7 +109,7 @@ describe('the battery', SLOW, () => {
     expect([ms(0.2), ms(5)].map(capacityAt)).toEqual(['yes', 'no']);
   });
 
-  const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains'];
+  const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
     'explains every request that goes wrong in %s, and finds no guarantee broken',
     (scenario) => {

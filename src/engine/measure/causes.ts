@@ -179,7 +179,10 @@ export class Causes {
   ): ViolationCause {
     const { reader, missed } = readerOf(violation, history, orderOf);
     const write = missed === undefined ? undefined : history.operation(missed);
-    if (violation.kind === 'thin-air' || !reader) return { kind: 'bug' };
+    if (violation.kind === 'thin-air') return { kind: 'bug' };
+    // A local read may be stale by design, even if the violation blames another operation.
+    const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
+    if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
     const replica = this.leases.answeredBy(reader.id);
     if (replica !== undefined && missed !== undefined) {
       const at = this.answeredAt(reader);
@@ -188,7 +191,7 @@ export class Causes {
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
     // Raft rules out violations even during a partition, so this must be a bug.
-    if (!this.weak.has(reader.service)) return { kind: 'bug' };
+    if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
     return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
   }

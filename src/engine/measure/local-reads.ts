@@ -30,6 +30,10 @@ export class LocalReads {
     this.reads.set(id, { slot, at });
   }
 
+  has(id: OperationId): boolean {
+    return this.reads.get(id) !== undefined;
+  }
+
   /** Finds why the reader's replica had not applied the write. Null if the read was not local. */
   causeOf(
     reader: OperationRecord,
