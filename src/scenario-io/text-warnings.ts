@@ -27,6 +27,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
   // A strategy may put any built-in flow in the place of the scenario's.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
+  const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
   const entries: Scenario['timeline'] = [scenario, ...Object.values(variants)].flatMap(
     ({ timeline = [] }) => timeline,
   );
@@ -42,6 +43,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     ...flows.flatMap(({ stages }) => keysOf('stage', Object.keys(stages), 'phone', 'reply')),
     ...flows.flatMap(({ calls }) => keysOf('call', Object.keys(calls))),
     ...keysOf('choice', [...Object.keys(strategies), ...MODES, 'default'], 'gloss'),
+    ...keysOf('policy', idsOf(rules)),
     ...keysOf('decision', idsOf(entries), 'seen'),
     ...entries.flatMap(({ by }) => (by === undefined ? [] : `by.${by}`)),
   ];

@@ -12,14 +12,18 @@ import { decodeLink } from '../../src/share/link.ts';
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-async function reportOf(...options: string[]): Promise<RunReport> {
-  const { text } = (await simulate([...options, '--until', '5s', '--json'])) as CommandResult;
+/** Long enough for some requests to succeed. Most systems have answered some within 5 s. */
+const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '30s' };
+
+async function reportUntil(until: string, source: string): Promise<RunReport> {
+  const { text } = (await simulate([source, '--until', until, '--json'])) as CommandResult;
   return { ...(JSON.parse(text) as RunReport), wallMs: 0 };
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
   '$scenario.name produces the same run whether given by name, as a printed file or as a link',
   async ({ scenario, readings }) => {
+    const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
     const report = await reportOf(scenario.name.toUpperCase());
     expect(report.operations.ok).toBeGreaterThan(0);
     expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));

@@ -6,6 +6,7 @@ import type { Variant } from '../system.ts';
 import {
   BYZANTINE,
   CUT_AT,
+  DELHI_OFF,
   FAMILIES,
   LONGER_PARTITION,
   MAJORITY,
@@ -84,7 +85,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
       ledgers.timeline[0]!,
       { ...pays('kabir', 400), at: ms(11_000) },
       { ...pays('divya', 300), at: ms(11_000) },
-      { ...ledgers.timeline[1]!, at: LONGER_PARTITION.value as number },
+      { kind: 'heal', at: LONGER_PARTITION.value as number, fibres: DELHI_OFF },
     ],
   },
   byzantine: withByzantine(),

@@ -54,14 +54,14 @@ export const READINGS = {
     ],
     unit: 'count',
   },
-  'last-availability': { measure: 'availability', last: 10 * SECOND, unit: 'share' },
+  'last-answered': { measure: 'availability', last: 10 * SECOND, unit: 'share' },
 } satisfies Readings;
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
 /** The moments at which claims are measured. */
 const AT = {
-  'before-repair': MOVE - 2 * SECOND - 1,
+  unrepaired: MOVE - 2 * SECOND - 1,
   repaired: MOVE - ms(1300),
   moved: MOVE + 10 * SECOND,
   copied: MOVE + COPY + 2 * SECOND,
@@ -111,13 +111,13 @@ export const CLAIMS: Claim[] = [
   ),
   ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [0, 400]]),
   // The backlog is shipped with the next batch, and then the lag is at most one interval again.
-  ...about('cut-before', 'log-shipping', 'before-repair', ['lag', [9900, 10_600]]),
+  ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
   ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
   ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
   // The cut-over is called off, as the latency shows: 2 to 4 ms of access, and 5 ms of disk.
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
   // 20 inputs a second, for 60 requests.
-  ...about('slow', 'log-shipping', 'moved', ['last-availability', [0, 0.4]], ['lost', 0]),
+  ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
   // Two elections: after the change of mode, and when Mumbai stops voting.
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...about('calm', 'in-place', 'back', ['lost', 0]),

@@ -67,7 +67,7 @@ export const text = {
   'reading.lag': 'Replication lag',
   'reading.slowest': 'Longest wait for an answer',
   'reading.held': 'Requests held at the cut-over',
-  'reading.last-availability': 'Availability in the last 10 s',
+  'reading.last-answered': 'Availability in the last 10 s',
   'claim.calm-stop-and-copy-reopened-lost': 'Dump and restore: payments lost by moving back',
   'claim.calm-in-place-back-lost': 'In place: payments lost after moving back',
   'claim.cut-before-log-shipping-repaired-lag': 'Log shipping: the lag 0.7 s after the repair',

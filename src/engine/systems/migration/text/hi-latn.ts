@@ -69,7 +69,7 @@ export const text = {
   'reading.lag': 'Replication lag',
   'reading.slowest': 'Jawab ka sabse lamba intezaar',
   'reading.held': 'Cut-over par roki gayi requests',
-  'reading.last-availability': 'Pichhle 10 s ki availability',
+  'reading.last-answered': 'Pichhle 10 s ki availability',
   'claim.calm-stop-and-copy-reopened-lost': 'Dump aur restore: lautne par khoye payments',
   'claim.calm-in-place-back-lost': 'In place: lautne ke baad khoye payments',
   'claim.cut-before-log-shipping-repaired-lag': 'Link judne ke 0.7 s baad replication lag',

@@ -66,7 +66,7 @@ export const text = {
   'reading.lag': 'Replication lag',
   'reading.slowest': 'जवाब का सबसे लंबा इंतज़ार',
   'reading.held': 'Cut-over पर रोकी गई request',
-  'reading.last-availability': 'पिछले 10 s की availability',
+  'reading.last-answered': 'पिछले 10 s की availability',
   'claim.calm-stop-and-copy-reopened-lost': 'Dump और restore: लौटने पर खोए पेमेंट',
   'claim.calm-in-place-back-lost': 'In place: लौटने के बाद खोए पेमेंट',
   'claim.cut-before-log-shipping-repaired-lag': 'लिंक जुड़ने के 0.7 s बाद replication lag',
