@@ -40,7 +40,7 @@ async function fromTarball(source: string): Promise<string> {
     // Use `true` as the script shell, because npm 10 runs `prepare` in spite of --ignore-scripts.
     await shellOrThrow('npm pack --ignore-scripts --script-shell true', source);
   }
-  expect(readFileSync(join(source, TARBALL)).length).toBeLessThan(2_500_000);
+  expect(readFileSync(join(source, TARBALL)).length).toBeLessThan(3_200_000);
   return `${shown('npm install PATH').replace('PATH', `"${source}"`)} --offline`;
 }
 

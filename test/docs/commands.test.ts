@@ -47,11 +47,11 @@ function shortened(command: string): string {
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-manual-'));
 
-const NEEDS_WORKERS = / (swarm|systems|decide)\b/;
+const NEEDS_WORKERS = / (swarm|systems|decide|--incident)\b/;
 
 /**
  * Runs a CLI command in this process and returns its exit code. Worker threads need the bundle, so `simulate` does
- * a single run, and `swarm`, `systems` and `decide` only parse their options.
+ * a single run, and `swarm`, `systems`, `decide` and `--incident` only parse their options.
  */
 async function inProcess(command: string): Promise<number> {
   const name = KINDS.quick.exec(command)![1] as keyof typeof CLI_COMMANDS;

@@ -303,6 +303,7 @@ it('a replica gets the leadership by a transfer, and another takes over, which t
   expect(leader()).toBe('vashi');
   const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
-  expect(labelOf('vashi')).toMatch(/primary, takes the writes$/);
-  expect(labelOf(host)).toMatch(/follower/);
+  // Among five labels, the status is the short one.
+  expect(labelOf('vashi')).toMatch(/, primary$/);
+  expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);
 });

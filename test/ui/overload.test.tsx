@@ -42,7 +42,12 @@ it('irctc has its four strategies in one grid, and only AP sells a berth twice',
   await open('irctc', 0);
   fireEvent.click(await button('Compare all'));
   const table = within(await screen.findByRole('table', {}, SOON));
-  act(() => batch.run());
+  // The panel asks for its runs in an effect, which may come after the table appears.
+  await waitFor(() => {
+    act(() => batch.run());
+    for (const cell of table.getAllByRole('button'))
+      expect(cell.ariaLabel ?? cell.textContent).toMatch(/Sold twice: \d/);
+  }, SOON);
   const cells = table.getAllByRole('button').map((cell) => {
     const [, name, confirmed, twice] = /^(\w+),.*berths: (\d+)\. Sold twice: (\d+)/.exec(
       cell.ariaLabel ?? cell.textContent,
