@@ -289,7 +289,7 @@ test('each data type accepts only the merge rules and units that apply to it', (
   expect(refusal({ kind: 'counter', join: 'siblings' })).toEqual(joins('last-writer', 'merge'));
   const merge = 'merge';
   expect(refusal({ kind: 'counter', join: merge, unit: 'minutes' })).toEqual(
-    units('likes', 'seats'),
+    units('likes', 'seats', 'pieces'),
   );
   expect(refusal({ kind: 'shares', join: merge, unit: 'platform' })).toEqual(
     units('likes', 'seats'),

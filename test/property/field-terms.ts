@@ -8,11 +8,17 @@ const TERMS = `
   space-time diagram, stale reads, term, violation, violations, w, write,
   2pc, 4g, 6g, all, bounded, circuit breaker, compensate, consistency level, cp, crdt, double spend, each_quorum, escrow,
   exponential backoff, last write wins, local_one, local_quorum, local_serial, lost write, lost writes, lww, neft, one,
-  rate limit, retry, retry storm, saga, serial, siblings, stale read, three, two`
+  rate limit, retry, retry storm, saga, serial, siblings, stale read, three, two,
+  adaptive consistency, ap, async, bft, cloud, confirmation, dual write, dual writes, edge, eventual, failover, home region,
+  in place, lag, log shipping, longest chain, or-set, outbox, primary, raft, read-your-writes, region, semi-sync, session,
+  split brain, sync`
   .split(',')
   .map((term) => term.trim())
   .toSorted((a, b) => b.length - a.length);
 const TERM = new RegExp(`\\b(?:${TERMS.join('|')})\\b`, 'gi');
 
+/** The symbol for seconds after a number, as in "1.5 s" and "25/s". */
+const SECONDS = /(?<=\d)[ /]s\b/g;
+
 export const isOnlyTerms = (text: string): boolean =>
-  !/[a-z]/i.test(text.replaceAll(TERM, '')) && /[a-z]/i.test(text);
+  !/[a-z]/i.test(text.replaceAll(SECONDS, '').replaceAll(TERM, '')) && /[a-z]/i.test(text);

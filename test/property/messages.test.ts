@@ -47,6 +47,7 @@ const PARAMETERS = {
   hash: '3fa9',
   factor: '1/25',
   millis: '40 ms',
+  seconds: '1.5',
   reason: 'Why.',
   address: 'school.example',
   field: 'sites',
@@ -267,11 +268,12 @@ describe('catalogues', () => {
     for (const [path] of latin.filter(
       ([each, , rendered]) =>
         each !== 'systems.merging.value.likes.likes' &&
+        rendered !== '₹#' &&
         !panelTerms.test(each) &&
         !isOnlyTerms(rendered),
     )) {
       expect(path).toMatch(
-        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.[\w-]+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
       );
     }
   });

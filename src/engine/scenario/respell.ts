@@ -15,7 +15,7 @@ import {
   respelledAt,
 } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
-import { MODES } from '../protocol/modes.ts';
+import { SERVICE_MODES } from '../protocol/modes.ts';
 import { BUILT_IN, builtIn } from './library/index.ts';
 import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
@@ -48,7 +48,7 @@ function referencesOf(scenario: UnknownFields): References {
       ['start', 'onOk', 'onDeclined', 'onOverload', 'onTimeout', 'onExceeded', 'onCancel'],
       flows.flatMap((flow) => namesIn(flow['stages'])),
     ],
-    [['promisedIn'], [...MODES, ...namesIn(scenario['strategies'])]],
+    [['promisedIn'], [...SERVICE_MODES, ...namesIn(scenario['strategies'])]],
   ];
   return new Map(
     declared.flatMap(([fields, names]) => {

@@ -51,8 +51,8 @@ export const text = {
     'तब दो पेमेंट एक ही बैलेंस ख़र्च कर सकते हैं, जैसे QUORUM पर भी। पैसे के लिए Raft या SERIAL चाहिए, और policy उन्हें घटा नहीं सकती। इस रन में stale read: {stale}।',
 
   // Controls: choices, sliders and readings.
-  choices: 'Policy',
-  'choice.by-load': 'Load policy',
+  choices: 'नीति',
+  'choice.by-load': 'लोड के हिसाब से',
   'choice.by-load.gloss': '28/s: LOCAL_QUORUM; 40/s: ONE',
   'choice.by-lateness': 'देरी वाली policy',
   'choice.by-lateness.gloss': '10% जवाबों में देर हो तो LOCAL_QUORUM',
@@ -64,8 +64,8 @@ export const text = {
   'choice.local-quorum.gloss': 'बिना policy; इस शहर के 3 में से 2 replica',
   'choice.one': 'हमेशा ONE',
   'choice.one.gloss': 'बिना policy; 9 में से 1 replica',
-  'slider.hold': 'Hold time',
-  'slider.hold.ten': 'Hold 10 s',
+  'slider.hold': 'ठहरने का समय',
+  'slider.hold.ten': '10 s ठहरें',
   'slider.hold.ten.gloss': 'दो बदलावों के बीच कम से कम 10 s',
   'slider.hold.none': 'बिना hold',
   'slider.every': 'जाँच',
@@ -89,7 +89,7 @@ export const text = {
   'reading.blind': 'बेख़बर replica',
   'reading.blind.gloss':
     'इनकी रिक्वेस्ट, QUORUM वाले रन की तरह, 5 s या ज़्यादा तक फ़ेल होती रहीं, और policy ने कुछ नहीं किया।',
-  'reading.oscillating': 'Oscillation',
+  'reading.oscillating': 'बार-बार बदलाव',
   'reading.oscillating.gloss': 'ऐसे बदलाव जो 10 s के अंदर उस replica के तीसरे या उसके बाद के थे।',
   'reading.changes': 'Level के बदलाव',
   'reading.answered': 'Availability',
