@@ -2,7 +2,9 @@
 import { withRenamedInSystem } from '../../engine/internal.ts';
 import { parseSetPath, setPath } from '../../engine/index.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
-import { renameInStrategies } from './strategies.ts';
+import { renameHostsInService } from './service-hosts.ts';
+import { fitStrategiesToHosts } from './strategy-hosts.ts';
+import { keepPrefixTargets, renameInStrategies } from './strategies.ts';
 import type { Rename } from './strategies.ts';
 
 export type Path = readonly (string | number)[];
@@ -37,14 +39,17 @@ export function renameEntity(
 ): Scenario {
   const list = LISTS[what];
   const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
-  const next = withRenamedInSystem({ ...draft, [list]: items }, what, from, to);
+  const kept = keepPrefixTargets(draft, list, from, to);
+  const next = withRenamedInSystem({ ...kept, [list]: items }, what, from, to);
   return referring(next, what, (id) => (id === from ? to : id));
 }
 
 export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
   const list = LISTS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
-  return referring({ ...draft, [list]: items }, what, (id) => (id === gone ? null : id));
+  const kept = keepPrefixTargets(draft, list, gone, null);
+  const next = referring({ ...kept, [list]: items }, what, (id) => (id === gone ? null : id));
+  return what === 'host' ? fitStrategiesToHosts(draft, next) : next;
 }
 
 function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario {
@@ -86,14 +91,13 @@ function referringToSites(draft: Scenario, rename: Rename): Scenario {
   const at = draft.crowd?.at?.flatMap(renamedSite);
   let next: Scenario = {
     ...draft,
-    clients,
     ...(paths && { paths }),
     ...(draft.crowd && { crowd: crowdAt(draft.crowd, at) }),
   };
   for (const id of lost(draft.clients, clients)) next = removeEntity(next, 'client', id);
   for (const id of lost(draft.fibres, fibres)) next = removeEntity(next, 'fibre', id);
   for (const id of lost(draft.hosts, hosts)) next = removeEntity(next, 'host', id);
-  return { ...next, fibres, hosts };
+  return { ...next, fibres, hosts, clients: next.clients.flatMap(renamedSite) };
 }
 
 function crowdAt(
@@ -126,21 +130,7 @@ function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, ren
 function referringToHosts(draft: Scenario, rename: Rename): Scenario {
   const all = (ids: readonly string[]): string[] => ids.flatMap((id) => rename(id) ?? []);
   const services = Object.fromEntries(
-    Object.entries(draft.services).map(([id, service]) => {
-      const { raft } = service;
-      const start = Object.entries(raft?.start ?? {}).flatMap(([host, past]) => {
-        const now = rename(host);
-        return now === null ? [] : [[now, past] as const];
-      });
-      const past = raft && {
-        raft: {
-          ...raft,
-          ...(raft.start && { start: Object.fromEntries(start) }),
-          ...(raft.members && { members: all(raft.members) }),
-        },
-      };
-      return [id, { ...service, hosts: all(service.hosts), ...past }];
-    }),
+    Object.entries(draft.services).map(([id, one]) => [id, renameHostsInService(one, rename)]),
   );
   // A client whose host was removed moves to another host of its service.
   const clients = draft.clients.flatMap((client): ClientSettings[] => {

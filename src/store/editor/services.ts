@@ -10,6 +10,8 @@ import type {
 } from '../../engine/index.ts';
 import { follower } from './edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
+import { renameHostsInService } from './service-hosts.ts';
+import { fitStrategiesToHosts } from './strategy-hosts.ts';
 import { longestPrefix, renameInStrategies, renameKeyInStrategies } from './strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
@@ -148,17 +150,13 @@ function fittedCrowd(
 export function withHosts(draft: Scenario, id: string, hosts: readonly string[]): Scenario {
   const settings = draft.services[id];
   if (!settings) return draft;
-  const { raft, ...rest } = settings;
-  const start = Object.entries(raft?.start ?? {}).filter(([host]) => hosts.includes(host));
-  const members = raft?.members?.filter((host) => hosts.includes(host));
-  const past = raft && {
-    ...raft,
-    ...(raft.start && { start: Object.fromEntries(start) }),
-    // If no initial voter is left, make all hosts voters.
-    ...(members && { members: members.length > 0 ? members : [...hosts] }),
+  const left = renameHostsInService(settings, (host) => (hosts.includes(host) ? host : null));
+  // If no initial voter is left, make all hosts voters.
+  const voters = left.raft?.members?.length === 0 && {
+    raft: { ...left.raft, members: [...hosts] },
   };
-  const service = { ...rest, hosts: [...hosts], ...(past && { raft: past }) };
-  return repairServiceReferences({ ...draft, services: { ...draft.services, [id]: service } }, id);
+  const services = { ...draft.services, [id]: { ...left, hosts: [...hosts], ...voters } };
+  return fitStrategiesToHosts(draft, repairServiceReferences({ ...draft, services }, id));
 }
 
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {

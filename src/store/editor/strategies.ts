@@ -1,6 +1,7 @@
 /** Keeps a draft's strategies valid across edits. Both their paths and some values refer to entities by name. */
 import { MODES } from '../../engine/index.ts';
 import type { Scenario, Setting } from '../../engine/index.ts';
+import { KEYED_BY_HOST } from './service-hosts.ts';
 
 /** Maps an id to its new id, or to null if the entity was removed. */
 export type Rename = (id: string) => string | null;
@@ -18,6 +19,8 @@ const NAMING: Readonly<Partial<Record<string, List>>> = {
   host: 'hosts',
   hosts: 'hosts',
   members: 'hosts',
+  silent: 'hosts',
+  byzantine: 'hosts',
   pairs: 'hosts',
   service: 'services',
   client: 'clients',
@@ -30,7 +33,7 @@ const fieldOf = (steps: readonly string[]): string =>
  * Maps each strategy setting to zero or more settings. A strategy left empty is removed, also from the invariants'
  * `promisedIn` lists.
  */
-function withSettings(
+export function withSettings(
   draft: Scenario,
   now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
 ): Scenario {
@@ -61,16 +64,53 @@ function renamed(value: Setting['value'], rename: Rename): Setting['value'] | nu
   return left.length === 0 && value.length > 0 ? null : left;
 }
 
-export function renameInStrategies(draft: Scenario, list: List, rename: Rename): Scenario {
-  return withSettings(draft, ({ path, value }) => {
-    const steps = path.split('.');
-    const isNamed = (at: number): boolean =>
-      at === 1
-        ? steps[0] === list
-        : list === 'hosts' && at === 4 && steps.slice(2, 4).join('.') === 'raft.start';
-    const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
-    const now = NAMING[fieldOf(steps)] === list ? renamed(value, rename) : value;
-    return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
+export function renameInSetting({ path, value }: Setting, list: List, rename: Rename): Setting[] {
+  const steps = path.split('.');
+  const isNamed = (at: number): boolean =>
+    at === 1
+      ? steps[0] === list
+      : list === 'hosts' && at === 4 && KEYED_BY_HOST.includes(steps.slice(2, 4).join('.'));
+  const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
+  const now = NAMING[fieldOf(steps)] === list ? renamed(value, rename) : value;
+  return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
+}
+
+export const renameInStrategies = (draft: Scenario, list: List, rename: Rename): Scenario =>
+  withSettings(draft, (setting) => renameInSetting(setting, list, rename));
+
+/** True if a path's step, either an id or `prefix-*`, stands for this id. */
+export const matchesId = (step: string, id: string): boolean =>
+  step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
+
+/**
+ * Keeps each `prefix-*` setting on the same items when one is renamed, or removed if `to` is null. `draft` still
+ * has the old id, and so do the settings added here.
+ */
+export function keepPrefixTargets(
+  draft: Scenario,
+  list: Exclude<List, 'services'>,
+  from: string,
+  to: string | null,
+): Scenario {
+  const redundant = new Set<Setting>();
+  return withSettings(draft, (setting, all) => {
+    if (redundant.has(setting)) return [];
+    const [first, step = '', ...rest] = setting.path.split('.');
+    if (first !== list || !step.endsWith('*')) return [setting];
+    const only = (id: string): Setting => ({ ...setting, path: [list, id, ...rest].join('.') });
+    const [was, is] = [matchesId(step, from), to !== null && matchesId(step, to)];
+    if (was === is) return [setting];
+    const others = draft[list]
+      .map(({ id }) => id)
+      .filter((id) => id !== from && matchesId(step, id));
+    if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
+    // The new id has the prefix. That is harmless only if the item already has the same setting.
+    const own = all
+      .slice(all.indexOf(setting))
+      .find(({ path, value }) => path === only(from).path && value === setting.value);
+    if (!own) return others.map(only);
+    redundant.add(own);
+    return [setting];
   });
 }
 
@@ -137,7 +177,7 @@ function serviceOfKeyAt(
   const said = all.findLast((each) => each.path === `${who}.service`);
   if (said) return said.value;
   if (list === 'shown') return shown?.service;
-  return (clients.find((each) => each.id === id) ?? clients[Number(id)])?.service;
+  return (clients.find((each) => matchesId(id ?? '', each.id)) ?? clients[Number(id)])?.service;
 }
 
 type Bag = Readonly<Record<string, unknown>>;

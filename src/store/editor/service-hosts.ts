@@ -1,0 +1,44 @@
+/** Updates the host names in a service's settings when hosts are renamed or removed. */
+import type { ServiceSettings } from '../../engine/index.ts';
+import type { Rename } from './strategies.ts';
+
+type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
+
+/** Paths, within a service, of the records that are keyed by host. */
+export const KEYED_BY_HOST = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
+const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
+
+const all = (ids: readonly string[], rename: Rename): string[] =>
+  ids.flatMap((id) => rename(id) ?? []);
+
+/** Returns [] if one of the rule's host lists is left empty. */
+function renameInRule(rule: Rule, rename: Rename): Rule[] {
+  const hosts = rule.hosts && all(rule.hosts, rename);
+  const members = rule.members && all(rule.members, rename);
+  const silent = Array.isArray(rule.when?.silent) ? all(rule.when.silent, rename) : undefined;
+  if ([hosts, members, silent].some((list) => list?.length === 0)) return [];
+  const when = silent && { when: { ...rule.when, silent } };
+  return [{ ...rule, ...(hosts && { hosts }), ...(members && { members }), ...when }];
+}
+
+export function renameHostsInService(service: ServiceSettings, rename: Rename): ServiceSettings {
+  const { policy, ...rest } = service;
+  const next: Record<string, unknown> = { ...rest, hosts: all(service.hosts, rename) };
+  for (const path of [...KEYED_BY_HOST, ...HOST_LISTS]) {
+    const [group = '', field = ''] = path.split('.');
+    const settings = next[group] as Record<string, object | undefined> | undefined;
+    const value = settings?.[field];
+    if (!value) continue;
+    const now = Array.isArray(value)
+      ? all(value, rename)
+      : Object.fromEntries(
+          Object.entries(value).flatMap(([host, one]) =>
+            all([host], rename).map((id) => [id, one]),
+          ),
+        );
+    next[group] = { ...settings, [field]: now };
+  }
+  const rules = policy?.rules.flatMap((rule) => renameInRule(rule, rename)) ?? [];
+  if (rules.length > 0) next['policy'] = { ...policy, rules };
+  return next as unknown as ServiceSettings;
+}

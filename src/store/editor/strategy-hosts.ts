@@ -1,0 +1,51 @@
+/** Keeps strategies valid after a service loses hosts. A strategy may itself set hosts and move clients. */
+import type { Scenario, Setting } from '../../engine/index.ts';
+import { matchesId, renameInSetting, withSettings } from './strategies.ts';
+
+function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): readonly string[] {
+  const set = all.findLast(({ path }) => path === `services.${service}.hosts`)?.value;
+  return Array.isArray(set) ? set.map(String) : (draft.services[service]?.hosts ?? []);
+}
+
+/** True if the path leads into a policy or rule that the edit removed. */
+function isInLostRule(before: Scenario, after: Scenario, path: string): boolean {
+  const [, id = '', field, , rule] = path.split('.');
+  const [was, now] = [before, after].map(({ services }) => services[id]?.policy);
+  if (field !== 'policy' || !was) return false;
+  const [had, has] = [was, now].map((policy) => policy?.rules.some((each) => each.id === rule));
+  return !now || (had === true && !has);
+}
+
+/** Moves each client that the strategy would leave outside its service to that service's first host. */
+function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
+  let settings = [...all];
+  for (const [index, client] of draft.clients.entries()) {
+    const under = (field: 'service' | 'host'): string => {
+      const set = all.findLast(({ path }) => {
+        const [list, who = '', last] = path.split('.');
+        const isOwn = matchesId(who, client.id) || who === String(index);
+        return list === 'clients' && last === field && isOwn;
+      });
+      return String(set?.value ?? client[field]);
+    };
+    const hosts = hostsUnder(draft, all, under('service'));
+    if (hosts[0] === undefined || hosts.includes(under('host'))) continue;
+    const path = `clients.${client.id}.host`;
+    settings = [...settings.filter((each) => each.path !== path), { path, value: hosts[0] }];
+  }
+  return settings;
+}
+
+export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
+  const draft = withSettings(after, (setting, all) => {
+    const [list, id = ''] = setting.path.split('.');
+    if (list !== 'services') return [setting];
+    if (isInLostRule(before, after, setting.path)) return [];
+    const hosts = hostsUnder(after, all, id);
+    return renameInSetting(setting, 'hosts', (host) => (hosts.includes(host) ? host : null));
+  });
+  if (!draft.strategies) return draft;
+  const all = Object.entries(draft.strategies);
+  const strategies = all.map(([name, settings]) => [name, withClientsHosted(draft, settings)]);
+  return { ...draft, strategies: Object.fromEntries(strategies) };
+}
