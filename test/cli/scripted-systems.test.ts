@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Long enough for some requests to succeed. Most systems have answered some within 5 s. */
-const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '30s' };
+const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {
   const { text } = (await simulate([source, '--until', until, '--json'])) as CommandResult;

@@ -264,7 +264,7 @@ const decision = {
   by: v.exactOptional(id),
   off: v.exactOptional(v.boolean()),
 };
-const timelineEntry = v.variant(
+export const timelineEntry = v.variant(
   'kind',
   interventions.options.map(({ entries }) => v.strictObject({ ...entries, ...decision })),
 ) as v.GenericSchema as v.GenericSchema<unknown, TimelineEntry>;

@@ -21,7 +21,7 @@ import { withUnits } from '../validation/units.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { namedReading, names } from '../reading/schema.ts';
 import { respelledScenario } from '../scenario/respell.ts';
-import { intervention, interventions, mode, scenarioSchema, setting } from '../scenario/schema.ts';
+import { interventions, mode, scenarioSchema, setting, timelineEntry } from '../scenario/schema.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { referenceProblems } from './references.ts';
@@ -66,7 +66,7 @@ const setup = { variant: optional(word), strategy: optional(word) };
 const variant = fieldsOf<Variant>({
   only: optional(fieldsOf<Required<Variant>['only']>({ service: names, site: names })),
   settings: optional(listSchema(setting, LIMITS.settings) as Of<Required<Variant>['settings']>),
-  timeline: optional(listSchema(intervention, LIMITS.timeline)),
+  timeline: optional(listSchema(timelineEntry, LIMITS.timeline)),
   crashLeader: optional(
     fieldsOf<Required<Variant>['crashLeader']>({
       service: word,

@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
-import type { Intervention, Scenario, Setting } from '../scenario/types.ts';
+import type { Scenario, Setting, TimelineEntry } from '../scenario/types.ts';
 import type { Controls } from './controls.ts';
 import type { SystemStory } from './story.ts';
 import type { Language, SystemText } from './text.ts';
@@ -30,7 +30,7 @@ export interface Variant {
     readonly value: Setting['value'] | readonly string[];
   }[];
   /** Replaces the scenario's timeline. */
-  readonly timeline?: readonly Intervention[];
+  readonly timeline?: readonly TimelineEntry[];
   /** Crashes the service's leader once the condition `when` is met, polling from time `from`. */
   readonly crashLeader?: {
     readonly service: string;
