@@ -169,7 +169,10 @@ test('a rename keeps the draft valid and is reversible', () => {
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
       // A flow's table cannot do without a key that it calls by name, so the editor reports that.
-      const isCalled = JSON.stringify(scenario.services).includes(`"key":"${key}"`);
+      // In 'migration', the flow passes each of its own keys on to this service.
+      const isCalled =
+        scenario.name === 'migration' ||
+        JSON.stringify(scenario.services).includes(`"key":"${key}"`);
       expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
     }
     const next = withServiceName(scenario, service, 'ledger');

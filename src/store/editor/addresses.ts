@@ -2,10 +2,16 @@
 import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts';
 import type { FlowTable } from '../../engine/internal.ts';
 
-/** The services that hold `key`: all that have it if it is an address, otherwise only `id`. */
+/** The services that hold `key`: all that have it if it is an address or a flow passes it on, otherwise only `id`. */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
-  return keep.some((bank) => key.startsWith(`${bank}:`)) ? keep : [id];
+  const isPassedOn = keep
+    .flatMap((one) => Object.entries(services[one]!.keys ?? {}))
+    .flatMap(([prefix, { flow }]) =>
+      flow && key.startsWith(prefix) ? Object.values(flow.calls) : [],
+    )
+    .some((call) => call.key === undefined && keep.includes(call.service ?? ''));
+  return isPassedOn || keep.some((bank) => key.startsWith(`${bank}:`)) ? keep : [id];
 }
 
 export function withPayees(draft: Scenario, now: (payee: string) => string): Scenario {
