@@ -19,6 +19,8 @@ const APART = [
   'test/worker/back.test.ts',
 ];
 
+const DOM_APART = ['test/ui/{decisions,overload}.test.tsx'];
+
 const config: ViteUserConfig = {
   base: './',
   plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports()],
@@ -74,6 +76,16 @@ const config: ViteUserConfig = {
           environment: 'happy-dom',
           isolate: false,
           include: ['test/ui/**/*.test.{ts,tsx}'],
+          exclude: DOM_APART,
+          setupFiles: ['test/ui/setup.ts'],
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'dom-apart',
+          environment: 'happy-dom',
+          include: DOM_APART,
           setupFiles: ['test/ui/setup.ts'],
         },
       },

@@ -42,7 +42,7 @@ it('irctc has its four strategies in one grid, and only AP sells a berth twice',
   await open('irctc', 0);
   fireEvent.click(await button('Compare all'));
   const table = within(await screen.findByRole('table', {}, SOON));
-  // The panel asks for its runs in an effect, which may come after the table appears.
+  // The panel asks for its runs in an effect, which may run after the table appears.
   await waitFor(() => {
     act(() => batch.run());
     for (const cell of table.getAllByRole('button'))

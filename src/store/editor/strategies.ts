@@ -33,7 +33,7 @@ const fieldOf = (steps: readonly string[]): string =>
  * Maps each strategy setting to zero or more settings. A strategy left empty is removed, also from the invariants'
  * `promisedIn` lists.
  */
-export function withSettings(
+export function mapStrategySettings(
   draft: Scenario,
   now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
 ): Scenario {
@@ -76,7 +76,7 @@ export function renameInSetting({ path, value }: Setting, list: List, rename: Re
 }
 
 export const renameInStrategies = (draft: Scenario, list: List, rename: Rename): Scenario =>
-  withSettings(draft, (setting) => renameInSetting(setting, list, rename));
+  mapStrategySettings(draft, (setting) => renameInSetting(setting, list, rename));
 
 /** True if a path's step, either an id or `prefix-*`, stands for this id. */
 export const matchesId = (step: string, id: string): boolean =>
@@ -93,7 +93,7 @@ export function keepPrefixTargets(
   to: string | null,
 ): Scenario {
   const redundant = new Set<Setting>();
-  return withSettings(draft, (setting, all) => {
+  return mapStrategySettings(draft, (setting, all) => {
     if (redundant.has(setting)) return [];
     const [first, step = '', ...rest] = setting.path.split('.');
     if (first !== list || !step.endsWith('*')) return [setting];
@@ -147,7 +147,7 @@ export function renameKeyInStrategies(
     const stays = left.some((key) => key.startsWith(group));
     return [...(stays ? [group] : []), ...(leaves ? [to] : [])];
   };
-  return withSettings(draft, (setting, all) => {
+  return mapStrategySettings(draft, (setting, all) => {
     const { path, value } = setting;
     const [list, id, field, key = '', ...rest] = path.split('.');
     if (list === 'services' && id === service && (field === 'initial' || field === 'keys')) {
@@ -227,7 +227,7 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
 export function syncStrategyIndexes(before: Scenario, after: Scenario): Scenario {
   const named = Object.values(after.strategies ?? {}).flat();
   if (!named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;
-  return withSettings(after, ({ path, value }) => {
+  return mapStrategySettings(after, ({ path, value }) => {
     const now = pathAfterEdit(path.split('.'), before, after);
     return now ? [{ path: now.join('.'), value }] : [];
   });

@@ -1,6 +1,6 @@
 /** Keeps strategies valid after a service loses hosts. A strategy may itself set hosts and move clients. */
 import type { Scenario, Setting } from '../../engine/index.ts';
-import { matchesId, renameInSetting, withSettings } from './strategies.ts';
+import { matchesId, renameInSetting, mapStrategySettings } from './strategies.ts';
 
 function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): readonly string[] {
   const set = all.findLast(({ path }) => path === `services.${service}.hosts`)?.value;
@@ -37,9 +37,10 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 }
 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
-  const draft = withSettings(after, (setting, all) => {
-    const [list, id = ''] = setting.path.split('.');
-    if (list !== 'services') return [setting];
+  const draft = mapStrategySettings(after, (setting, all) => {
+    const [list, id = '', field] = setting.path.split('.');
+    // A setting of the hosts themselves may name one that the service otherwise lacks.
+    if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);
     return renameInSetting(setting, 'hosts', (host) => (hosts.includes(host) ? host : null));
