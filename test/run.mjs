@@ -110,7 +110,7 @@ function staticChecks() {
   const sources = ['src', 'test', 'vite.config.ts'];
   return checkAll([
     ['lint', bin('oxlint'), '--type-aware', '--deny-warnings', ...sources],
-    ['format', bin('prettier'), '--check', '--log-level', 'warn', ...sources],
+    ['format', bin('oxfmt'), '--check', ...sources],
     ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build'].map((project) => [
       `types: ${project}`,
       bin('tsc'),

@@ -66,7 +66,12 @@ export function appended<T>(list: readonly T[], item: T): readonly T[] {
 }
 
 export type Json =
-  null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [name: string]: Json };
 
 /** A version's payload, without its id. */
 export interface Content {

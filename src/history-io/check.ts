@@ -49,7 +49,12 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly kind: 'history';
       /** Why the verdict is unknown; null for other verdicts. */
       readonly why:
-        ModelVerdict['why'] | 'merges' | 'unanswered' | 'ambiguous' | 'unsettled' | 'behind';
+        | ModelVerdict['why']
+        | 'merges'
+        | 'unanswered'
+        | 'ambiguous'
+        | 'unsettled'
+        | 'behind';
       /** The initial state used. `assumed` repeats it if it was inferred rather than given by the file. */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;

@@ -9,7 +9,13 @@ import { RECORD_LIMITS } from './limits.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 
 export type Edn =
-  null | boolean | number | string | BareWord | readonly Edn[] | { readonly [name: string]: Edn };
+  | null
+  | boolean
+  | number
+  | string
+  | BareWord
+  | readonly Edn[]
+  | { readonly [name: string]: Edn };
 
 /** An EDN symbol. Jepsen writes some in errors, and a corrupted `nil` or `:read` parses as one. */
 export class BareWord {

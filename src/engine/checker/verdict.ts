@@ -33,7 +33,10 @@ export interface Violation {
 }
 
 export type Guarantee =
-  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
+  | 'read-your-writes'
+  | 'monotonic-reads'
+  | 'monotonic-writes'
+  | 'writes-follow-reads';
 
 export interface SessionViolation {
   readonly guarantee: Guarantee;

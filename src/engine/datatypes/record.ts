@@ -115,7 +115,12 @@ export const stepId = (payment: OperationId, step: number): OperationId =>
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
 
 export type ChangeResult =
-  'ok' | 'insufficient' | 'returned' | 'overload' | 'partition-limit' | 'timed-out';
+  | 'ok'
+  | 'insufficient'
+  | 'returned'
+  | 'overload'
+  | 'partition-limit'
+  | 'timed-out';
 
 /** A limit that blocked a change. The request counts as failed, unlike one that is declined for insufficient funds. */
 export type Limited =

@@ -50,7 +50,13 @@ export type RunFinding =
 export type BlockNote = NakamotoNote | TendermintNote;
 
 export type Happening =
-  RaftNote | CallNote | DynamoNote | PolicyNote | BlockNote | KernelFact | RunFinding;
+  | RaftNote
+  | CallNote
+  | DynamoNote
+  | PolicyNote
+  | BlockNote
+  | KernelFact
+  | RunFinding;
 
 /** All non-protocol event kinds, for the test that each has a translation. */
 export const OTHER_HAPPENINGS = [

@@ -13,7 +13,9 @@ export interface FigureBox {
   readonly of: string;
   /** Null if no request was made or there is no value to show. */
   readonly value:
-    { readonly data: number; readonly shown: ReturnType<Simulation['show']> } | Outcome | null;
+    | { readonly data: number; readonly shown: ReturnType<Simulation['show']> }
+    | Outcome
+    | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
    * How the box is connected to the previous one. `out`: messages pass only from the previous box. `in`: only to

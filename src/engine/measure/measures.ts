@@ -7,7 +7,15 @@ import type { CrdtMeasures } from './crdt-consistency.ts';
 import type { SplitBrains } from './split-brain.ts';
 
 export type CauseKind =
-  'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'rollback' | 'bug';
+  | 'cut'
+  | 'lag'
+  | 'skew'
+  | 'loss'
+  | 'crash'
+  | 'overload'
+  | 'lost-hint'
+  | 'rollback'
+  | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
   /** For a `cut` that dropped a message (`flight`): index of the link on which it was dropped. */

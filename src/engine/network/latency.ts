@@ -10,7 +10,11 @@ import type { FibreSpec } from './routing.ts';
 
 /** A message class, with separate entries for the replies of some classes. */
 export type LinkLatencyClass =
-  MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
+  | MessageClass
+  | 'vote-reply'
+  | 'beat-reply'
+  | 'repair-reply'
+  | 'copy-reply';
 export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
 
 /** End-to-end latency between two sites. Overrides the latencies of the links on the route. */

@@ -32,7 +32,8 @@ export interface PaymentTally {
    * timeout. Null if no bank timed out.
    */
   readonly bystanders:
-    (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string }) | null;
+    | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
+    | null;
 }
 
 export interface PendingPaymentStatus {

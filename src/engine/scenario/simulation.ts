@@ -26,7 +26,9 @@ export type { ReplicaReadStatus } from './read-availability.ts';
 
 /** Why an intervention was rejected instead of recorded. */
 export type InterventionRefusal =
-  { kind: 'changes-nothing' } | { kind: 'in-the-past' } | { kind: 'unknown-entity'; what: string };
+  | { kind: 'changes-nothing' }
+  | { kind: 'in-the-past' }
+  | { kind: 'unknown-entity'; what: string };
 
 /** A timestamped protocol or kernel event that can be described to the user. */
 export interface NoteRecord {

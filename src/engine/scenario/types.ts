@@ -22,7 +22,11 @@ export const ENGINE_REVISION = 5;
  * `copy-reply` acknowledges a replicated write and defaults to the latency of `answer`.
  */
 export type LatencyClass =
-  MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
+  | MessageClass
+  | 'vote-reply'
+  | 'beat-reply'
+  | 'repair-reply'
+  | 'copy-reply';
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
@@ -409,7 +413,8 @@ export interface MessageName {
 
 /** A request made by the user or a script: `check` is a read, `change` is a write. */
 export type ClientRequest =
-  { kind: 'check'; key: Key } | { kind: 'change'; key: Key; change: Change | Replacement };
+  | { kind: 'check'; key: Key }
+  | { kind: 'change'; key: Key; change: Change | Replacement };
 
 export interface Run {
   /** A built-in scenario's name, or a whole scenario. */

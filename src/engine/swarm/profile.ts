@@ -12,7 +12,16 @@ import type { Mode, ServiceSettings } from '../scenario/types.ts';
 /** Relative weight of each fault kind. Its repair is drawn about as often. */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
-  'cut' | 'crash' | 'pause' | 'block' | 'hold' | 'skew' | 'storm' | 'loss' | 'delay' | 'disk';
+  | 'cut'
+  | 'crash'
+  | 'pause'
+  | 'block'
+  | 'hold'
+  | 'skew'
+  | 'storm'
+  | 'loss'
+  | 'delay'
+  | 'disk';
 
 export interface Profile {
   readonly modes: readonly Mode[];

@@ -72,7 +72,8 @@ export interface Problem {
 
 /** A validated value, or the first problem found. */
 export type Parsed<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: Problem };
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: Problem };
 
 export function passed<T>(value: T): Parsed<T> {
   return { ok: true, value };

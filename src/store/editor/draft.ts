@@ -73,7 +73,8 @@ export function draftLink(draft: Scenario): string {
 }
 
 export type ReadDraft =
-  { readonly ok: true; readonly draft: Scenario } | { readonly ok: false; readonly notice: Notice };
+  | { readonly ok: true; readonly draft: Scenario }
+  | { readonly ok: false; readonly notice: Notice };
 
 /** Parses a saved draft that may still have validation errors. Returns null if the text is not one. */
 export function unfinishedDraft(text: string): Scenario | null {

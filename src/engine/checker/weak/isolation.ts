@@ -17,7 +17,10 @@ import type { SessionDependencies, ExternalRead } from './dependencies.ts';
 import { PartialOrder } from './partial-order.ts';
 
 export type WeakIsolationLevel =
-  'read-committed' | 'read-atomic' | 'causal-convergence' | 'weak-causal';
+  | 'read-committed'
+  | 'read-atomic'
+  | 'causal-convergence'
+  | 'weak-causal';
 
 /** Reports that transaction `seen` wrote the read's key and was visible to `read`. */
 type Force = (seen: number, read: ExternalRead) => void;

@@ -21,7 +21,8 @@ import { SessionView } from './view.ts';
 
 /** All edges forced by the reads, or a cycle among them. */
 export type Saturated =
-  { readonly contradiction: EdgeCycle } | { readonly edges: readonly OrderEdge[] };
+  | { readonly contradiction: EdgeCycle }
+  | { readonly edges: readonly OrderEdge[] };
 
 /** Returns a cycle showing that some session has no valid order, or null if every session has one. */
 export function contradictionOfViews(

@@ -73,7 +73,8 @@ export type PaxosRecord =
   | { readonly kind: 'paxos-ballot'; readonly key: Key; readonly ballot: Ballot };
 
 export type PaxosTimer =
-  `paxos/${'deadline' | 'back-off'}/${OperationId}` | `paxos/commit/${VersionId}`;
+  | `paxos/${'deadline' | 'back-off'}/${OperationId}`
+  | `paxos/commit/${VersionId}`;
 
 /** The round that a proposer is in, with what it has learned in that round. */
 export type PaxosRound =
