@@ -37,6 +37,20 @@ function crisis(harness: AppHarness): void {
 }
 
 describe('interventions in free play', () => {
+  test.each([1, 2, 3])('a cut made in frame %i does not overtake a queued one', (frames) => {
+    const harness = freePlay();
+    const { actions } = harness.app;
+    const [first, second, third] = harness.state().scenario.fibres.map(({ id }) => id);
+    actions.cut([first!]);
+    actions.cut([second!]);
+    for (let i = 0; i < frames; i++) harness.frame();
+    actions.cut([third!]);
+    harness.until(({ run }) => run.interventions.length === 3);
+    expect(harness.state().run.interventions).toMatchObject(
+      [first, second, third].map((id) => ({ fibres: [id] })),
+    );
+  });
+
   test('changing the mode replays the same interventions up to the same time', () => {
     const harness = freePlay();
     crisis(harness);

@@ -112,7 +112,7 @@ export class InterventionController {
       this.parts.session.sayFinished();
       return;
     }
-    if (this.parts.replays.busy) {
+    if (this.parts.replays.mustQueue) {
       this.parts.replays.later(() => this.intervene(intervention));
       return;
     }
@@ -165,7 +165,7 @@ export class InterventionController {
       this.parts.session.sayFinished();
       return;
     }
-    if (this.parts.replays.busy) {
+    if (this.parts.replays.mustQueue) {
       this.parts.replays.later(() => this.repairAll());
       return;
     }
@@ -190,7 +190,7 @@ export class InterventionController {
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });
     // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
-    else if (replays.busy && !session.leaving) replays.later(() => this.undo());
+    else if (replays.mustQueue && !session.leaving) replays.later(() => this.undo());
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
   };
 
@@ -203,7 +203,7 @@ export class InterventionController {
 
   readonly redo = (): void => {
     const { director, session, replays } = this.parts;
-    if (replays.busy && !director.playing) {
+    if (replays.mustQueue && !director.playing) {
       // Wait, because the undo to be redone may still be in flight.
       replays.later(() => this.redo());
       return;

@@ -34,6 +34,7 @@ export class Replays {
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
+  private isDequeuing = false;
   prefetch: ModePrefetcher | undefined;
 
   constructor(ports: ReplayPorts) {
@@ -47,6 +48,11 @@ export class Replays {
   /** True while the main run or a compared run has work in flight. Further changes must wait. */
   get busy(): boolean {
     return this.ports.session.busy || this.ports.beside()?.trying === true;
+  }
+
+  /** True if a new change must join the queue: work is in flight, or it would overtake a queued change. */
+  get mustQueue(): boolean {
+    return this.busy || (this.waiting.length > 0 && !this.isDequeuing);
   }
 
   later(change: () => void): void {
@@ -65,7 +71,11 @@ export class Replays {
   }
 
   tick(elapsedMs: number): void {
-    if (!this.busy) this.waiting.shift()?.();
+    if (!this.busy) {
+      this.isDequeuing = true;
+      this.waiting.shift()?.();
+      this.isDequeuing = false;
+    }
     this.prefetch ??= this.ports.prefetch();
     this.prefetch?.tick(elapsedMs);
   }
