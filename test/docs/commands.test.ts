@@ -34,7 +34,9 @@ const kindOf = (command: string): Kind | undefined =>
   (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind].test(command));
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
-function shortened(command: string): string {
+function shortened(command: string, code: number): string {
+  // A command that should fail may need all of its runs to find the violation.
+  if (PROVE && code !== 0) return command;
   // The `systems` command checks claims about mean values, so it needs several runs.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
@@ -114,10 +116,12 @@ describe.each(WITH_COMMANDS)('commands in $path', (page) => {
         return;
       }
       if (!PROVE) {
-        expect(await inProcess(shortened(command))).toBe(NEEDS_WORKERS.test(command) ? 0 : code);
+        expect(await inProcess(shortened(command, code))).toBe(
+          NEEDS_WORKERS.test(command) ? 0 : code,
+        );
         return;
       }
-      const finished = await shell(shortened(command), folder);
+      const finished = await shell(shortened(command, code), folder);
       expect(finished.code, finished.stdout + finished.stderr).toBe(code);
       // An uncaught error also exits with 1, so check that there is no stack trace.
       expect(finished.stderr).not.toMatch(/^\s+at /m);
