@@ -41,6 +41,8 @@ const config: ViteUserConfig = {
     hookTimeout: 180_000,
     // The default leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
+    // Keeps transformed modules on disk, since transforming them takes longer than most test files.
+    experimental: { fsModuleCache: true },
     coverage: {
       include: ['src/engine/**/*.ts'],
       reporter: ['text-summary'],
