@@ -32,6 +32,7 @@ export const en = {
     keys: 'Keys that the requests share (fewer means more conflicts)',
     hours: 'Hours a year (assumed)',
     range: (p: P<'least' | 'most'>) => `Type a number from ${p.least} to ${p.most}.`,
+    wholeRange: (p: P<'least' | 'most'>) => `Type a whole number from ${p.least} to ${p.most}.`,
   },
   never: {
     money: 'Must never happen: money spent twice, or a confirmed payment lost.',

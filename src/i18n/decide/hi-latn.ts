@@ -29,6 +29,7 @@ export const hiLatn: DecideMessages = {
     keys: 'Requests kitni keys par aati hain (kam keys, zyada conflicts)',
     hours: 'Saal mein kitne ghante (maana hua)',
     range: (p) => `${p.least} se ${p.most} tak ka number likhiye.`,
+    wholeRange: (p) => `${p.least} se ${p.most} tak ka number likhiye, bina decimal ke.`,
   },
   never: {
     money: 'Yeh kabhi na ho: wahi paisa do baar kharch ho, ya confirmed payment kho jaye.',

@@ -29,6 +29,7 @@ export const hi: DecideMessages = {
     keys: 'रिक्वेस्ट कितनी key पर आती हैं (कम key, ज़्यादा conflict)',
     hours: 'साल में कितने घंटे (माना हुआ)',
     range: (p) => `${p.least} से ${p.most} तक की संख्या लिखिए।`,
+    wholeRange: (p) => `${p.least} से ${p.most} तक की संख्या लिखिए, बिना दशमलव के।`,
   },
   never: {
     money: 'यह कभी न हो: वही पैसा दो बार ख़र्च हो, या पक्का हो चुका पेमेंट खो जाए।',

@@ -2,9 +2,12 @@ import { useId, useState } from 'react';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
 
-/** Accepts grouping commas, as in 25,000 and 1,00,000, and a decimal comma otherwise. */
+/** Accepts Devanagari digits, grouping commas, as in 25,000 and 1,00,000, and a decimal comma otherwise. */
 function numberIn(typed: string): number {
-  const text = typed.normalize('NFKC').replace(/[\s₹%]/g, '');
+  const text = typed
+    .normalize('NFKC')
+    .replace(/[०-९]/g, (digit) => String(digit.charCodeAt(0) - 0x966))
+    .replace(/[\s₹%]/g, '');
   const plain = /^[1-9]\d{0,2}(,\d\d\d?)*,\d{3}(\.\d+)?$/.test(text)
     ? text.replaceAll(',', '')
     : text.replace(',', '.');
@@ -56,7 +59,10 @@ export function DecisionField(props: {
       />
       {isInvalid && (
         <span role="alert">
-          {text.answers.range({ least: String(range[0]), most: count(range[1]) })}
+          {text.answers[props.isWhole ? 'wholeRange' : 'range']({
+            least: String(range[0]),
+            most: count(range[1]),
+          })}
         </span>
       )}
     </div>

@@ -1,0 +1,21 @@
+import { fireEvent, render, screen } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { en } from '../../src/i18n/decide/en.ts';
+import { DecisionField } from '../../src/ui/panels/decide/number-field.tsx';
+
+function type(value: string) {
+  const onChange = vi.fn();
+  const field = { label: 'Replicas', value: 3, range: [1, 64] as const, onChange };
+  render(<DecisionField text={en} isWhole {...field} />);
+  fireEvent.change(screen.getByLabelText('Replicas'), { target: { value } });
+  return onChange;
+}
+
+test('a number field in Decide reads Devanagari digits', () => {
+  expect(type('१२')).toHaveBeenCalledWith(12);
+});
+
+test('a field for a whole number says so when it refuses a fraction', () => {
+  expect(type('2.5')).not.toHaveBeenCalled();
+  expect(screen.getByRole('alert').textContent).toBe('Type a whole number from 1 to 64.');
+});
