@@ -1,13 +1,10 @@
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { check } from '../../src/cli/check.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { command } from './command.ts';
-
-/** Starting the CLI takes seconds on a busy machine. */
-vi.setConfig({ testTimeout: 120_000 });
 
 let folder = '';
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), 'cap-local-check-'))));

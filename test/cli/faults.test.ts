@@ -47,4 +47,4 @@ test('a scenario file’s faults appear as spans in the exported trace', async (
   expect(find('storm: harbour')[0]).toBe(2 * SECOND);
   const replayed = await simulate(report['link'] as string, '--until', '5s');
   expect(replayed['traceHash']).toBe(report['traceHash']);
-}, 60_000);
+});

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
@@ -12,8 +12,6 @@ import { runFileText } from '../../src/store/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 import { smallDraft } from '../../src/store/editor/draft.ts';
 import { command } from './command.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 let folder = '';
 beforeAll(() => {

@@ -8,6 +8,7 @@ import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';
 import { RICH } from '../links/rich.ts';
 import { command } from './command.ts';
+import { forAll } from '../for-all.ts';
 
 const published = readFileSync(
   new URL('../../public/scenario.schema.json', import.meta.url),
@@ -70,22 +71,19 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
   // Error kinds that JSON Schema cannot detect. Bad setting paths and strategy values are also beyond it.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;
-  fc.assert(
-    fc.property(fc.constantFrom(...paths), change, (path, value) => {
-      const draft = structuredClone(RICH) as unknown as Record<string, unknown>;
-      const parent = path
-        .slice(0, -1)
-        .reduce((at, name) => at[name] as Record<string, unknown>, draft);
-      parent[path.at(-1)!] = value;
-      const data: unknown = JSON.parse(JSON.stringify(draft));
-      const parsed = parseScenario(data);
-      const valid = validate(data);
-      if (parsed.ok) expect(valid, path.join('.')).toBe(true);
-      else if (valid) {
-        const { kind, path: field } = parsed.problem;
-        if (!/^strategies\..*\.value$/.test(field)) expect(kind, field).toMatch(beyond);
-      }
-    }),
-    { numRuns: 1_000 },
-  );
+  forAll(1_000, fc.constantFrom(...paths), change, (path, value) => {
+    const draft = structuredClone(RICH) as unknown as Record<string, unknown>;
+    const parent = path
+      .slice(0, -1)
+      .reduce((at, name) => at[name] as Record<string, unknown>, draft);
+    parent[path.at(-1)!] = value;
+    const data: unknown = JSON.parse(JSON.stringify(draft));
+    const parsed = parseScenario(data);
+    const valid = validate(data);
+    if (parsed.ok) expect(valid, path.join('.')).toBe(true);
+    else if (valid) {
+      const { kind, path: field } = parsed.problem;
+      if (!/^strategies\..*\.value$/.test(field)) expect(kind, field).toMatch(beyond);
+    }
+  });
 });

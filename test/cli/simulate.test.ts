@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN } from '../../src/engine/index.ts';
@@ -19,11 +19,8 @@ let folder = '';
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cap-local-cli-'));
   await command(['simulate', '--list']);
-}, 60_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-/** Starting the CLI takes seconds on a busy machine. */
-vi.setConfig({ testTimeout: 120_000 });
 
 const CUT = ['simulate', 'mumbai-island-cut'];
 const timeless = (report: RunReport): RunReport => ({ ...report, wallMs: 0 });
@@ -332,7 +329,7 @@ test('two commands started concurrently in a fresh clone both succeed and share 
   const cached = readdirSync(join(clone, 'node_modules/.cache/cap-local'));
   expect(cached.filter((name) => name.endsWith('.mjs'))).toHaveLength(1);
   expect(cached.filter((name) => name.startsWith('build-'))).toEqual([]);
-}, 60_000);
+});
 
 describe('simulate: named metrics (readings)', () => {
   test('a report includes the common metrics and those of its case study, keyed by name', async () => {

@@ -2,15 +2,14 @@ import * as fc from 'fast-check';
 import { quantileSorted } from 'd3';
 import { expect, test } from 'vitest';
 import { numericLeaves, interpolatedQuantile, summarise } from '../../src/cli/statistics.ts';
+import { forAll } from '../for-all.ts';
 
 test('quantile matches d3’s quantileSorted', () => {
   const numbers = fc.array(fc.integer(), { minLength: 1, maxLength: 50 });
-  fc.assert(
-    fc.property(numbers, fc.double({ min: 0, max: 1, noNaN: true }), (values, share) => {
-      const sorted = values.toSorted((a, b) => a - b);
-      expect(interpolatedQuantile(sorted, share)).toBeCloseTo(quantileSorted(sorted, share)!, 6);
-    }),
-  );
+  forAll(numbers, fc.double({ min: 0, max: 1, noNaN: true }), (values, share) => {
+    const sorted = values.toSorted((a, b) => a - b);
+    expect(interpolatedQuantile(sorted, share)).toBeCloseTo(quantileSorted(sorted, share)!, 6);
+  });
 });
 
 test('a summary counts and sorts values numerically, and is null for an empty list', () => {

@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN_SYSTEMS, loadText, systemOf } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
@@ -11,8 +11,6 @@ import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { systemText } from '../../src/scenario-io/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { command, commandJson } from './command.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -105,20 +105,15 @@ test.each([[['--help']], [['simulate', '-h']], [['bench', '--help']]])(
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('npm run --silent');
   },
-  60_000,
 );
 
 test.each([
   [[], 'No command'],
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
-])(
-  '%j prints one line on stderr, nothing on stdout, and exits with 2',
-  async (options, names) => {
-    const { code, stdout, stderr } = await command(options);
-    expect(stderr).toContain(names);
-    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
-    expect([code, stdout]).toEqual([2, '']);
-  },
-  60_000,
-);
+])('%j prints one line on stderr, nothing on stdout, and exits with 2', async (options, names) => {
+  const { code, stdout, stderr } = await command(options);
+  expect(stderr).toContain(names);
+  expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+  expect([code, stdout]).toEqual([2, '']);
+});

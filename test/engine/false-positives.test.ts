@@ -86,4 +86,4 @@ test('in random bug-free runs, a violation is attributed only to faults that rea
     const wrong = scenario.hosts.some(({ clockOffset, clockDrift }) => clockOffset || clockDrift);
     if (!wrong && !happened.has('skew')) expect([seed, blamed.has('skew')]).toEqual([seed, false]);
   }
-}, 120_000);
+});

@@ -1,13 +1,12 @@
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { forAll } from '../for-all.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const RUNS = process.env['PROVE'] ? 60 : 4;
@@ -270,42 +269,42 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 );
 
 test('a run with random faults has the same hash when cloned or replayed from its link', () => {
-  fc.assert(
-    fc.property(
-      fc.constantFrom(...MODES),
-      fc.array(anything, { minLength: 4, maxLength: 14 }),
-      fc.nat(1000),
-      at,
-      (mode, acts, seed, when) => {
-        const ordered = acts.toSorted((a, b) => a.at - b.at);
-        const faultyRun = run(mode, ordered, seed);
-        const straight = createSimulation(faultyRun);
-        straight.runUntil(when);
-        const fork = straight.clone();
-        const hash = ended(straight, 15 * SECOND);
-        expect(ended(fork, 15 * SECOND)).toBe(hash);
-        expect(fork.measures()).toEqual(straight.measures());
-        const link = encodeLink({ run: faultyRun, playhead: 0 });
-        if (!link.ok) throw new Error(link.problem.kind);
-        const decoded = decodeLink(link.value);
-        if (!decoded.ok) throw new Error(decoded.problem.kind);
-        expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
-        const { sent, delivered, lost } = straight.messages;
-        expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
-      },
-    ),
-    { numRuns: RUNS },
+  forAll(
+    RUNS,
+    fc.constantFrom(...MODES),
+    fc.array(anything, { minLength: 4, maxLength: 14 }),
+    fc.nat(1000),
+    at,
+    (mode, acts, seed, when) => {
+      const ordered = acts.toSorted((a, b) => a.at - b.at);
+      const faultyRun = run(mode, ordered, seed);
+      const straight = createSimulation(faultyRun);
+      straight.runUntil(when);
+      const fork = straight.clone();
+      const hash = ended(straight, 15 * SECOND);
+      expect(ended(fork, 15 * SECOND)).toBe(hash);
+      expect(fork.measures()).toEqual(straight.measures());
+      const link = encodeLink({ run: faultyRun, playhead: 0 });
+      if (!link.ok) throw new Error(link.problem.kind);
+      const decoded = decodeLink(link.value);
+      if (!decoded.ok) throw new Error(decoded.problem.kind);
+      expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
+      const { sent, delivered, lost } = straight.messages;
+      expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
+    },
   );
 });
 
 test('Raft stays linearizable under random faults', () => {
-  fc.assert(
-    fc.property(fc.array(anything, { minLength: 4, maxLength: 14 }), fc.nat(1000), (acts, seed) => {
+  forAll(
+    RUNS * 3,
+    fc.array(anything, { minLength: 4, maxLength: 14 }),
+    fc.nat(1000),
+    (acts, seed) => {
       const ordered = acts.toSorted((a, b) => a.at - b.at);
       const simulation = createSimulation(run('cp', ordered, seed));
       simulation.runUntil(18 * SECOND);
       expect(simulation.measures().verdict).not.toBe('violated');
-    }),
-    { numRuns: RUNS * 3 },
+    },
   );
 });

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { forAll } from '../for-all.ts';
 
 const ms = (count: number): number => count * 1000;
 const PAYS: Intervention = {
@@ -99,8 +100,11 @@ test('with random injected replies under load, a clone has the same hash and mea
     ),
     { minLength: 4, maxLength: 12 },
   );
-  fc.assert(
-    fc.property(acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
+  forAll(
+    process.env['PROVE'] ? 500 : 6,
+    acts,
+    fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
+    (drawn, mode) => {
       const run = runOf(
         drawn.toSorted((a, b) => a.at - b.at),
         mode,
@@ -111,7 +115,6 @@ test('with random injected replies under load, a clone has the same hash and mea
       for (const one of [whole, clone]) one.runUntil(ms(5000));
       expect(clone.traceHash()).toBe(whole.traceHash());
       expect(clone.measures()).toEqual(whole.measures());
-    }),
-    { numRuns: process.env['PROVE'] ? 500 : 6 },
+    },
   );
 });

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSimulation, nameOfMessage, messagesInFlight } from '../../src/engine/index.ts';
 import type {
   Flight,
@@ -14,8 +14,7 @@ import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../src/share/link.ts';
 import { ms, pay, runOf, simulated, SECOND } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { forAll } from '../for-all.ts';
 
 const PAID_AT = 5 * SECOND;
 const PAYMENT = pay(PAID_AT, 'asha', 100);
@@ -223,40 +222,37 @@ test('a run with random message interventions has the same hash when cloned or r
     lasts: fc.option(fc.integer({ min: 1, max: SECOND }), { nil: undefined }),
   });
   const drawn = fc.record({ seed: fc.nat(100_000), moments: fc.array(moment, { minLength: 3 }) });
-  fc.assert(
-    fc.property(drawn, ({ seed, moments }) => {
-      const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
-      for (const { after, which, deed: action, lasts } of moments) {
-        simulation.runUntil(simulation.now + after);
-        const all = messagesInFlight(simulation);
-        const message = all[which % Math.max(1, all.length)];
-        if (!message) continue;
-        const made = act(
-          simulation.now + 1,
-          action,
-          nameOfMessage(simulation.scenario, message, all),
-        );
-        const duration = action === 'hold' && lasts !== undefined ? { duration: lasts } : {};
-        const refusal = simulation.intervene({ ...made, ...duration });
-        if (action === 'drop' || action === 'double') expect(refusal).toBeNull();
-      }
-      const fork = simulation.clone();
-      const end = simulation.now + 2 * SECOND;
-      simulation.runUntil(end);
-      const hash = simulation.traceHash();
-      const link = encodeLink({
-        ...LINK_DEFAULTS,
-        run: simulation.run,
-        playhead: end,
-        prefixHash: 0,
-      });
-      const read = link.ok ? decodeLink(link.value) : link;
-      if (!read.ok) throw new Error(read.problem.kind);
-      expect(read.value.run.interventions).toEqual(simulation.run.interventions);
-      expect(simulated(read.value.run, end).traceHash()).toBe(hash);
-      fork.runUntil(end);
-      expect(fork.traceHash()).toBe(hash);
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, drawn, ({ seed, moments }) => {
+    const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
+    for (const { after, which, deed: action, lasts } of moments) {
+      simulation.runUntil(simulation.now + after);
+      const all = messagesInFlight(simulation);
+      const message = all[which % Math.max(1, all.length)];
+      if (!message) continue;
+      const made = act(
+        simulation.now + 1,
+        action,
+        nameOfMessage(simulation.scenario, message, all),
+      );
+      const duration = action === 'hold' && lasts !== undefined ? { duration: lasts } : {};
+      const refusal = simulation.intervene({ ...made, ...duration });
+      if (action === 'drop' || action === 'double') expect(refusal).toBeNull();
+    }
+    const fork = simulation.clone();
+    const end = simulation.now + 2 * SECOND;
+    simulation.runUntil(end);
+    const hash = simulation.traceHash();
+    const link = encodeLink({
+      ...LINK_DEFAULTS,
+      run: simulation.run,
+      playhead: end,
+      prefixHash: 0,
+    });
+    const read = link.ok ? decodeLink(link.value) : link;
+    if (!read.ok) throw new Error(read.problem.kind);
+    expect(read.value.run.interventions).toEqual(simulation.run.interventions);
+    expect(simulated(read.value.run, end).traceHash()).toBe(hash);
+    fork.runUntil(end);
+    expect(fork.traceHash()).toBe(hash);
+  });
 });

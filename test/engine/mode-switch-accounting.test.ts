@@ -8,6 +8,7 @@ import { amountOf, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 3000 : 60;
 const PAYMENTS = 9;
@@ -49,25 +50,22 @@ test('under random switches and faults, every acknowledged payment is carried ov
   const switches = fc.array(fc.tuple(mode, time), { minLength: 1, maxLength: 3 });
   const payments = fc.array(time, { minLength: PAYMENTS, maxLength: PAYMENTS });
   const seeds = fc.integer({ min: 1, max: 1_000_000 });
-  fc.assert(
-    fc.property(seeds, mode, switches, payments, faults, (...drawn) => {
-      const [seed, first, turns, times, broken] = drawn;
-      const acts = [
-        ...times.map((at, i) => pay(at, i % 2 === 0 ? 'ravi' : 'asha', 2 ** i)),
-        ...turns.map(([next, at]) => to(next, at)),
-        ...broken,
-      ];
-      const interventions = acts.toSorted((a, b) => a.at - b.at);
-      const simulation = simulated(runOf({ mode: first, seed, interventions }), ms(15_000));
-      const { agree, epoch, violations } = simulation.measures();
-      expect(wrongAccounts(simulation)).toEqual([]);
-      expect(agree).toBe(true);
-      // After a switch to CP, the history since the switch is linearizable whatever came before.
-      if (simulation.mode('main') === 'cp') expect(epoch.verdict).toBe('ok');
-      expect(violations.filter(({ cause }) => cause.kind === 'bug')).toEqual([]);
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, seeds, mode, switches, payments, faults, (...drawn) => {
+    const [seed, first, turns, times, broken] = drawn;
+    const acts = [
+      ...times.map((at, i) => pay(at, i % 2 === 0 ? 'ravi' : 'asha', 2 ** i)),
+      ...turns.map(([next, at]) => to(next, at)),
+      ...broken,
+    ];
+    const interventions = acts.toSorted((a, b) => a.at - b.at);
+    const simulation = simulated(runOf({ mode: first, seed, interventions }), ms(15_000));
+    const { agree, epoch, violations } = simulation.measures();
+    expect(wrongAccounts(simulation)).toEqual([]);
+    expect(agree).toBe(true);
+    // After a switch to CP, the history since the switch is linearizable whatever came before.
+    if (simulation.mode('main') === 'cp') expect(epoch.verdict).toBe('ok');
+    expect(violations.filter(({ cause }) => cause.kind === 'bug')).toEqual([]);
+  });
 }, 900_000);
 
 test('a write is not lost when two unapplied log entries build on it at a switch', () => {

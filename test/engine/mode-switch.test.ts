@@ -16,6 +16,7 @@ import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
 import { groupsIn } from '../../src/worker/shared/groups.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { forAll } from '../for-all.ts';
 
 const SOUTH = [0, 1];
 const ALL = [0, 1, 2, 3, 4];
@@ -299,28 +300,25 @@ const someRun = fc.record({
 describe('a mode switch at an arbitrary time', () => {
   test('gives the same hash whether scripted in advance or applied live to a clone', () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
-    fc.assert(
-      fc.property(someRun, moment, ({ seed, mode, switches, faults }, at) => {
-        const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
-          pay(ms(time), 'asha', 10),
-          pay(ms(time) + 500, 'ravi', 20),
-        ]);
-        const acts = [...faults, ...payments, ...switches.map(([next, time]) => to(next, time))];
-        const interventions = acts.toSorted((a, b) => a.at - b.at);
-        const run = runOf({ mode, seed, interventions });
-        const straight = simulated(run, ms(8000));
-        const earlier = interventions.filter((act) => act.at <= at);
-        const forked = createSimulation({ ...run, interventions: earlier });
-        forked.runUntil(at);
-        const clone = forked.clone();
-        for (const act of interventions.slice(earlier.length)) clone.replay(act);
-        forked.runUntil(ms(7000));
-        clone.runUntil(ms(8000));
-        expect(clone.traceHash()).toBe(straight.traceHash());
-        expect(balances(clone)).toEqual(balances(straight));
-      }),
-      { numRuns: 25 },
-    );
+    forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
+      const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
+        pay(ms(time), 'asha', 10),
+        pay(ms(time) + 500, 'ravi', 20),
+      ]);
+      const acts = [...faults, ...payments, ...switches.map(([next, time]) => to(next, time))];
+      const interventions = acts.toSorted((a, b) => a.at - b.at);
+      const run = runOf({ mode, seed, interventions });
+      const straight = simulated(run, ms(8000));
+      const earlier = interventions.filter((act) => act.at <= at);
+      const forked = createSimulation({ ...run, interventions: earlier });
+      forked.runUntil(at);
+      const clone = forked.clone();
+      for (const act of interventions.slice(earlier.length)) clone.replay(act);
+      forked.runUntil(ms(7000));
+      clone.runUntil(ms(8000));
+      expect(clone.traceHash()).toBe(straight.traceHash());
+      expect(balances(clone)).toEqual(balances(straight));
+    });
   });
 
   /**

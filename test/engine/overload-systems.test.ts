@@ -75,14 +75,13 @@ describe('irctc', () => {
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
-    120_000,
   );
 
   test('later sells berths twice under the same faults', () => {
     expect(
       afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
     ).toBeGreaterThan(seeds.length / 2);
-  }, 120_000);
+  });
 });
 
 describe('big-billion-days', () => {
@@ -111,6 +110,5 @@ describe('big-billion-days', () => {
       expect(asItWent).toBeGreaterThan(putOff! + 100);
       expect(putOff).toBeGreaterThan(takenBack! + 100);
     },
-    120_000,
   );
 });

@@ -15,6 +15,7 @@ import { PAYMENT_PROPERTIES } from '../../src/engine/swarm/raft/payment-properti
 import type { SwarmConditions, SwarmObservation } from '../../src/engine/swarm/property.ts';
 import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';
 import { ANSWERS_LOST, upi } from '../../src/engine/systems/upi/scenario.ts';
+import { forAll } from '../for-all.ts';
 
 const s = (seconds: number): number => Math.round(seconds * SECOND);
 const LINE = ['bank-bengaluru-line'];
@@ -221,8 +222,11 @@ test('under random faults, balances plus money in transit are conserved at all t
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
     pay(time, friends[i % 3], friends[(i + 1) % 3]),
   );
-  fc.assert(
-    fc.property(flow, fc.array(trouble, { minLength: 2, maxLength: 6 }), (kind, troubles) => {
+  forAll(
+    process.env['PROVE'] ? 300 : 6,
+    flow,
+    fc.array(trouble, { minLength: 2, maxLength: 6 }),
+    (kind, troubles) => {
       const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
       const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
       for (let now = s(1); now <= s(60); now += s(0.05)) {
@@ -231,8 +235,7 @@ test('under random faults, balances plus money in transit are conserved at all t
       }
       expect(moneyIn(run)).toMatchObject({ onTheWay: 0, made: 0 });
       expect(openIn(run)).toEqual([]);
-    }),
-    { numRuns: process.env['PROVE'] ? 300 : 6 },
+    },
   );
 });
 

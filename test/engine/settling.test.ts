@@ -9,6 +9,7 @@ import type {
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, pay, runOf, simulated } from './runs.ts';
+import { forAll } from '../for-all.ts';
 
 const CUT = ms(2000);
 const HEAL = ms(6000);
@@ -114,19 +115,17 @@ describe('eventual consistency is violated', () => {
 });
 
 test('a correct system never violates eventual consistency, whenever its run ends', () => {
-  fc.assert(
-    fc.property(
-      fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
-      fc.integer({ min: ms(100), max: ms(30_000) }),
-      fc.record({
-        hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),
-        antiEntropyInterval: fc.constantFrom(0, ms(500), ms(5000)),
-        suspectAfter: fc.integer({ min: ms(200), max: ms(3000) }),
-      }),
-      (mode, at, dynamo) => {
-        expect(['ok', NOT_YET]).toContain(eventually({ at, mode, dynamo }));
-      },
-    ),
-    { numRuns: 60 },
+  forAll(
+    60,
+    fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
+    fc.integer({ min: ms(100), max: ms(30_000) }),
+    fc.record({
+      hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),
+      antiEntropyInterval: fc.constantFrom(0, ms(500), ms(5000)),
+      suspectAfter: fc.integer({ min: ms(200), max: ms(3000) }),
+    }),
+    (mode, at, dynamo) => {
+      expect(['ok', NOT_YET]).toContain(eventually({ at, mode, dynamo }));
+    },
   );
 });

@@ -13,6 +13,7 @@ import { hi } from '../../src/i18n/history-io/hi.ts';
 import { hiLatn } from '../../src/i18n/history-io/hi-latn.ts';
 import { recordProblemText } from '../../src/i18n/history-io/problem-text.ts';
 import { NOTATIONS, historyArbitrary, read } from './history-files.ts';
+import { forAll } from '../for-all.ts';
 
 const FILES = process.env['PROVE'] ? 10_000 : 1_000;
 
@@ -90,33 +91,28 @@ function expectAnswer(record: ReadRecord): void {
 
 test('a corrupt file gives the same well-formed result for any chunk size', () => {
   let refused = 0;
-  fc.assert(
-    fc.property(damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
-      const records = read(text, {}, piece);
-      expect(records.length).toBeGreaterThan(0);
-      expect(records).toEqual(read(text));
-      records.forEach(expectAnswer);
-      if (records.some(({ kind }) => kind === 'broken')) refused++;
-    }),
-    { numRuns: FILES },
-  );
+  forAll(FILES, damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
+    const records = read(text, {}, piece);
+    expect(records.length).toBeGreaterThan(0);
+    expect(records).toEqual(read(text));
+    records.forEach(expectAnswer);
+    if (records.some(({ kind }) => kind === 'broken')) refused++;
+  });
   expect(refused).toBeGreaterThan(FILES / 2);
 });
 
 test.each(['jsonl', 'edn'] as const)(
   'a truncated %s file is rejected, not checked in part',
   (format) => {
-    fc.assert(
-      fc.property(
-        historyArbitrary,
-        fc.double({ min: 0, max: 1, noNaN: true }),
-        (history, share) => {
-          const whole = writeHistories([history], format).trimEnd();
-          const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
-          expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
-        },
-      ),
-      { numRuns: FILES / 5 },
+    forAll(
+      FILES / 5,
+      historyArbitrary,
+      fc.double({ min: 0, max: 1, noNaN: true }),
+      (history, share) => {
+        const whole = writeHistories([history], format).trimEnd();
+        const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
+        expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
+      },
     );
   },
 );

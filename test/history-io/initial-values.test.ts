@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';
 import { edn, judged as judgedText, read } from './history-files.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5_000 : 500;
 
@@ -53,15 +54,12 @@ test('a linearizable register history passes with any undeclared initial value',
     value,
     fc.boolean(),
   );
-  fc.assert(
-    fc.property(value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
-      const text = JSON.stringify({ id: 'a', events: record(init, acts) });
-      const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
-      const [judged] = read(text).map((one) => judgeRecord(one));
-      expect(judged).toMatchObject({ judgement: { verdict } });
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
+    const text = JSON.stringify({ id: 'a', events: record(init, acts) });
+    const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
+    const [judged] = read(text).map((one) => judgeRecord(one));
+    expect(judged).toMatchObject({ judgement: { verdict } });
+  });
 });
 
 test('the initial value is inferred only from reads that precede every write', () => {

@@ -10,6 +10,7 @@ import { judgeRecord } from '../../src/history-io/check.ts';
 import { isLinearizablePlain } from '../property/plain-search.ts';
 import { recordedFrom } from '../property/random-histories.ts';
 import { read } from './history-files.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5000 : 400;
 
@@ -119,32 +120,23 @@ test.each(FORMATS)(
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();
-    fc.assert(
-      fc.property(
-        numbers,
-        fc.nat(),
-        fc.constantFrom(...changes),
-        (ns, which, [fields, meaning]) => {
-          const { events } = recordedFrom('kv-append', ns, { lies: 15 });
-          const answers = [...events.keys()].filter((at) => events[at]!.type === 'ok');
-          fc.pre(answers.length > 1);
-          const changed = answers[which % answers.length]!;
-          const meant = events.with(changed, { ...events[changed]!, type: meaning });
-          const right = isLinearizablePlain('kv-append', '', meant) ? 'ok' : 'violated';
-          const records = read(write(events, changed, fields)).map((one) => judgeRecord(one));
-          expect(records).toHaveLength(1);
-          const [record] = records;
-          if (record?.kind !== 'history') found.add('refused');
-          else if (record.warnings.some(({ kind }) => kind.startsWith('unread')))
-            found.add('warned');
-          else {
-            expect(record.judgement.verdict).toBe(right);
-            found.add(right);
-          }
-        },
-      ),
-      { numRuns: RUNS },
-    );
+    forAll(RUNS, numbers, fc.nat(), fc.constantFrom(...changes), (ns, which, [fields, meaning]) => {
+      const { events } = recordedFrom('kv-append', ns, { lies: 15 });
+      const answers = [...events.keys()].filter((at) => events[at]!.type === 'ok');
+      fc.pre(answers.length > 1);
+      const changed = answers[which % answers.length]!;
+      const meant = events.with(changed, { ...events[changed]!, type: meaning });
+      const right = isLinearizablePlain('kv-append', '', meant) ? 'ok' : 'violated';
+      const records = read(write(events, changed, fields)).map((one) => judgeRecord(one));
+      expect(records).toHaveLength(1);
+      const [record] = records;
+      if (record?.kind !== 'history') found.add('refused');
+      else if (record.warnings.some(({ kind }) => kind.startsWith('unread'))) found.add('warned');
+      else {
+        expect(record.judgement.verdict).toBe(right);
+        found.add(right);
+      }
+    });
     // Porcupine's `Input` object has no status fields, so every change there gives a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),

@@ -4,6 +4,7 @@ import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { recordProblemText } from '../../src/i18n/history-io/problem-text.ts';
 import { judged, read } from './history-files.ts';
+import { forAll } from '../for-all.ts';
 
 type Exchange = readonly [input: object, output: unknown];
 
@@ -180,8 +181,10 @@ test('verdicts for MIT 6.5840’s versioned store match brute force', () => {
   const isSensible = ({ isPut, err, version }: Step): boolean =>
     isPut ? err !== 'ErrNoKey' || version > 0 : err === 'ErrNoKey' || (err === 'OK' && version > 0);
   const verdicts = new Set<string>();
-  fc.assert(
-    fc.property(fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 }), (steps) => {
+  forAll(
+    process.env['PROVE'] ? 30_000 : 2000,
+    fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 }),
+    (steps) => {
       fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
       const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
         const [some, none] = [
@@ -195,8 +198,7 @@ test('verdicts for MIT 6.5840’s versioned store match brute force', () => {
       const verdict = recordVerdict(judgeRecord(read(lines.join('\n'))[0]!));
       verdicts.add(verdict);
       expect(verdict).toBe(hasOrder(steps, '', 0) ? 'ok' : 'violated');
-    }),
-    { numRuns: process.env['PROVE'] ? 30_000 : 2000 },
+    },
   );
   expect(verdicts.size).toBe(2);
 });

@@ -2,22 +2,21 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeHistories } from '../../src/history-io/write.ts';
 import { historyArbitrary, read } from './history-files.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5_000 : 500;
 
 test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', (format) => {
-  fc.assert(
-    fc.property(
-      fc.array(historyArbitrary, { minLength: 1, maxLength: 3 }),
-      fc.integer({ min: 1, max: 5_000 }),
-      (histories, piece) => {
-        const text = writeHistories(histories, format);
-        const records = read(text, {}, piece);
-        expect(
-          records.map((record) => (record.kind === 'history' ? record.history : record)),
-        ).toEqual(histories);
-      },
-    ),
-    { numRuns: RUNS },
+  forAll(
+    RUNS,
+    fc.array(historyArbitrary, { minLength: 1, maxLength: 3 }),
+    fc.integer({ min: 1, max: 5_000 }),
+    (histories, piece) => {
+      const text = writeHistories(histories, format);
+      const records = read(text, {}, piece);
+      expect(
+        records.map((record) => (record.kind === 'history' ? record.history : record)),
+      ).toEqual(histories);
+    },
   );
 });

@@ -19,6 +19,7 @@ import {
   run,
   write,
 } from '../trace/dynamo/cluster.ts';
+import { forAll } from '../for-all.ts';
 
 const LEVELS = [
   'ONE',
@@ -77,34 +78,28 @@ const placed = fc
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 9 }));
 
 test('every level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', () => {
-  fc.assert(
-    fc.property(placed, anyLevel, ([regions, answered], level) => {
-      const owners = regions.map((_, replica) => replica);
-      const regionOf = (replica: number): string => regions[replica]!;
-      const required = requirement(level, owners, regionOf, regions[0]!);
-      const enough = shortage(required, answered, regionOf) === null;
-      expect(enough).toBe(isEnough(level, regions, answered));
-    }),
-    { numRuns: 1000 },
-  );
+  forAll(1000, placed, anyLevel, ([regions, answered], level) => {
+    const owners = regions.map((_, replica) => replica);
+    const regionOf = (replica: number): string => regions[replica]!;
+    const required = requirement(level, owners, regionOf, regions[0]!);
+    const enough = shortage(required, answered, regionOf) === null;
+    expect(enough).toBe(isEnough(level, regions, answered));
+  });
 });
 
 test('a read asks a minimal set of replicas that satisfies its level', () => {
-  fc.assert(
-    fc.property(placed, anyLevel, ([regions, live], level) => {
-      const owners = regions.map((_, replica) => replica);
-      const regionOf = (replica: number): string => regions[replica]!;
-      const required = requirement(level, owners, regionOf, regions[0]!);
-      if (shortage(required, live, regionOf) !== null) return;
-      const asked = justEnough(required, live, regionOf);
-      expect(isEnough(level, regions, asked)).toBe(true);
-      for (const one of asked) {
-        const rest = asked.filter((replica) => replica !== one);
-        expect(isEnough(level, regions, rest)).toBe(false);
-      }
-    }),
-    { numRuns: 1000 },
-  );
+  forAll(1000, placed, anyLevel, ([regions, live], level) => {
+    const owners = regions.map((_, replica) => replica);
+    const regionOf = (replica: number): string => regions[replica]!;
+    const required = requirement(level, owners, regionOf, regions[0]!);
+    if (shortage(required, live, regionOf) !== null) return;
+    const asked = justEnough(required, live, regionOf);
+    expect(isEnough(level, regions, asked)).toBe(true);
+    for (const one of asked) {
+      const rest = asked.filter((replica) => replica !== one);
+      expect(isEnough(level, regions, rest)).toBe(false);
+    }
+  });
 });
 
 test('QUORUM is floor(RF/2)+1 over all datacentres, LOCAL_QUORUM over the local one', () => {

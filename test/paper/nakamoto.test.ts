@@ -167,42 +167,38 @@ describe('after a partition', () => {
   });
 });
 
-test(
-  'the payments counted as undone are those that were confirmed and are missing from the balances',
-  { timeout: 120_000 },
-  () => {
-    let total = 0;
-    for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
-      const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
-      // Only the balances and what clients were told: no blocks, versions or measures.
-      const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {
-        const payments = run.history.filter(({ op }) => op.key === key);
-        const amounts = payments.map(
-          ({ op }) => (op as { change: { amount: number } }).change.amount,
-        );
-        const [debited, ...others] = new Set(
-          run.replicas.map(({ slot }) => 500 - run.held(slot, key)!.data!),
-        );
-        expect(others).toEqual([]);
-        // No rupee is spent twice: the wallet has lost exactly one of its payments' amounts.
-        expect(amounts.length > 0 ? amounts : [0]).toContain(debited);
-        const confirmed = amounts.filter((_, index) => payments[index]!.outcome === 'ok');
-        return confirmed
-          .toSpliced(confirmed.indexOf(debited!), Number(confirmed.includes(debited!)))
-          .map((amount) => `${key} ${amount}`);
-      });
-      const counted = evaluate({ measure: 'lostWrites', cause: 'rollback' }, run).operations.map(
-        (id) => {
-          const { op } = run.operation(id)!;
-          return `${op.key} ${(op as { change: { amount: number } }).change.amount}`;
-        },
+test('the payments counted as undone are those that were confirmed and are missing from the balances', () => {
+  let total = 0;
+  for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
+    const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
+    // Only the balances and what clients were told: no blocks, versions or measures.
+    const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {
+      const payments = run.history.filter(({ op }) => op.key === key);
+      const amounts = payments.map(
+        ({ op }) => (op as { change: { amount: number } }).change.amount,
       );
-      expect(counted.toSorted()).toEqual(missing.toSorted());
-      total += missing.length;
-    }
-    expect(total).toBeGreaterThan(100);
-  },
-);
+      const [debited, ...others] = new Set(
+        run.replicas.map(({ slot }) => 500 - run.held(slot, key)!.data!),
+      );
+      expect(others).toEqual([]);
+      // No rupee is spent twice: the wallet has lost exactly one of its payments' amounts.
+      expect(amounts.length > 0 ? amounts : [0]).toContain(debited);
+      const confirmed = amounts.filter((_, index) => payments[index]!.outcome === 'ok');
+      return confirmed
+        .toSpliced(confirmed.indexOf(debited!), Number(confirmed.includes(debited!)))
+        .map((amount) => `${key} ${amount}`);
+    });
+    const counted = evaluate({ measure: 'lostWrites', cause: 'rollback' }, run).operations.map(
+      (id) => {
+        const { op } = run.operation(id)!;
+        return `${op.key} ${(op as { change: { amount: number } }).change.amount}`;
+      },
+    );
+    expect(counted.toSorted()).toEqual(missing.toSorted());
+    total += missing.length;
+  }
+  expect(total).toBeGreaterThan(100);
+});
 
 test('a service on blocks can switch to another mode with its confirmed balances, but none can switch to it', () => {
   const to = (mode: string) =>

@@ -10,73 +10,62 @@ import {
   joinVectors,
 } from '../../src/engine/causality/version-vector.ts';
 import type { VersionVector } from '../../src/engine/causality/version-vector.ts';
+import { forAll } from '../for-all.ts';
 
 const vector: fc.Arbitrary<VersionVector> = fc.array(fc.nat(3), { maxLength: 4 });
 const stamp: fc.Arbitrary<Stamp> = fc.tuple(fc.nat(3), fc.nat(3));
 const same = (a: VersionVector, b: VersionVector): boolean => compare(a, b) === 'equal';
 
 test('join is idempotent, commutative and associative, with the empty vector as identity', () => {
-  fc.assert(
-    fc.property(vector, vector, vector, (a, b, c) => {
-      expect(same(joinVectors(a, a), a)).toBe(true);
-      expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
-      expect(same(joinVectors(joinVectors(a, b), c), joinVectors(a, joinVectors(b, c)))).toBe(true);
-      expect(same(joinVectors(a, NO_HISTORY), a)).toBe(true);
-    }),
-  );
+  forAll(vector, vector, vector, (a, b, c) => {
+    expect(same(joinVectors(a, a), a)).toBe(true);
+    expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
+    expect(same(joinVectors(joinVectors(a, b), c), joinVectors(a, joinVectors(b, c)))).toBe(true);
+    expect(same(joinVectors(a, NO_HISTORY), a)).toBe(true);
+  });
 });
 
 test('join is the least vector that dominates both', () => {
-  fc.assert(
-    fc.property(vector, vector, vector, (a, b, upper) => {
-      const joined = joinVectors(a, b);
-      expect(dominates(joined, a) && dominates(joined, b)).toBe(true);
-      if (dominates(upper, a) && dominates(upper, b)) expect(dominates(upper, joined)).toBe(true);
-    }),
-  );
+  forAll(vector, vector, vector, (a, b, upper) => {
+    const joined = joinVectors(a, b);
+    expect(dominates(joined, a) && dominates(joined, b)).toBe(true);
+    if (dominates(upper, a) && dominates(upper, b)) expect(dominates(upper, joined)).toBe(true);
+  });
 });
 
 test('dominates is a partial order', () => {
-  fc.assert(
-    fc.property(vector, vector, vector, (a, b, c) => {
-      expect(dominates(a, a)).toBe(true);
-      if (dominates(a, b) && dominates(b, c)) expect(dominates(a, c)).toBe(true);
-      if (dominates(a, b) && dominates(b, a)) expect(compare(a, b)).toBe('equal');
-    }),
-  );
+  forAll(vector, vector, vector, (a, b, c) => {
+    expect(dominates(a, a)).toBe(true);
+    if (dominates(a, b) && dominates(b, c)) expect(dominates(a, c)).toBe(true);
+    if (dominates(a, b) && dominates(b, a)) expect(compare(a, b)).toBe('equal');
+  });
 });
 
 test('swapping the arguments of compare mirrors its result', () => {
   const mirrored = { equal: 'equal', before: 'after', after: 'before', concurrent: 'concurrent' };
-  fc.assert(
-    fc.property(vector, vector, (a, b) => {
-      expect(compare(b, a)).toBe(mirrored[compare(a, b)]);
-    }),
-  );
+  forAll(vector, vector, (a, b) => {
+    expect(compare(b, a)).toBe(mirrored[compare(a, b)]);
+  });
 });
 
 test('advancing a version vector makes it follow the original and be concurrent with another replica’s advance', () => {
-  fc.assert(
-    fc.property(vector, fc.nat(3), (from, replica) => {
-      const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
-      expect(compare(next, from)).toBe('after');
-      const other = advanceVector(from, replica + 1, (from[replica + 1] ?? 0) + 1);
-      expect(compare(next, other)).toBe('concurrent');
-    }),
-  );
+  forAll(vector, fc.nat(3), (from, replica) => {
+    const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
+    expect(compare(next, from)).toBe('after');
+    const other = advanceVector(from, replica + 1, (from[replica + 1] ?? 0) + 1);
+    expect(compare(next, other)).toBe('concurrent');
+  });
 });
 
 test('timestamps are totally ordered, and all are greater than FIRST_STAMP', () => {
-  fc.assert(
-    fc.property(stamp, stamp, stamp, (a, b, c) => {
-      expect(Math.sign(compareStamps(a, b))).toBe(-Math.sign(compareStamps(b, a)) + 0);
-      if (compareStamps(a, b) === 0) expect(a).toEqual(b);
-      if (compareStamps(a, b) > 0 && compareStamps(b, c) > 0) {
-        expect(compareStamps(a, c)).toBeGreaterThan(0);
-      }
-      expect(compareStamps(a, FIRST_STAMP)).toBeGreaterThan(0);
-    }),
-  );
+  forAll(stamp, stamp, stamp, (a, b, c) => {
+    expect(Math.sign(compareStamps(a, b))).toBe(-Math.sign(compareStamps(b, a)) + 0);
+    if (compareStamps(a, b) === 0) expect(a).toEqual(b);
+    if (compareStamps(a, b) > 0 && compareStamps(b, c) > 0) {
+      expect(compareStamps(a, c)).toBeGreaterThan(0);
+    }
+    expect(compareStamps(a, FIRST_STAMP)).toBeGreaterThan(0);
+  });
 });
 
 test('versions are ordered by timestamp, with ties broken by id', () => {

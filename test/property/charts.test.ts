@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
@@ -13,8 +13,7 @@ import {
   stripsOf,
 } from '../../src/ui/panels/charts/series.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { forAll } from '../for-all.ts';
 
 function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   const more = { settings: [], seed: 5, interventions, engineRevision: ENGINE_REVISION };
@@ -22,22 +21,20 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
 }
 
 test('at most 60 columns, each a power of two seconds wide, cover all elapsed time', () => {
-  fc.assert(
-    fc.property(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
-      const columns = columnsOf(now);
-      const { step, begun, drawn } = columns;
-      expect(Math.log2(step / SECOND) % 1).toBe(0);
-      expect(begun).toBeLessThanOrEqual(60);
-      expect(drawn).toBeGreaterThanOrEqual(begun);
-      expect(begun * step).toBeGreaterThanOrEqual(now);
-      expect((begun - 1) * step).toBeLessThanOrEqual(now);
-      const at = Math.min(other, now);
-      const column = columnAt(columns, at);
-      expect(column).toBeLessThan(begun);
-      expect(at).toBeGreaterThanOrEqual(column * step);
-      expect(at).toBeLessThanOrEqual((column + 1) * step);
-    }),
-  );
+  forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
+    const columns = columnsOf(now);
+    const { step, begun, drawn } = columns;
+    expect(Math.log2(step / SECOND) % 1).toBe(0);
+    expect(begun).toBeLessThanOrEqual(60);
+    expect(drawn).toBeGreaterThanOrEqual(begun);
+    expect(begun * step).toBeGreaterThanOrEqual(now);
+    expect((begun - 1) * step).toBeLessThanOrEqual(now);
+    const at = Math.min(other, now);
+    const column = columnAt(columns, at);
+    expect(column).toBeLessThan(begun);
+    expect(at).toBeGreaterThanOrEqual(column * step);
+    expect(at).toBeLessThanOrEqual((column + 1) * step);
+  });
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
@@ -133,28 +130,25 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
       value: fc.constantFrom(0, 1),
     }),
   );
-  fc.assert(
-    fc.property(fc.array(act, { maxLength: 8 }), moment, (acts, now) => {
-      const interventions = acts.toSorted((a, b) => a.at - b.at);
-      const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
-      const simulation = createSimulation(run);
-      simulation.runUntil(now);
-      const { cuts, faults } = takeSlice(simulation, run);
-      const bands = bandsOf(simulation.scenario, run, now);
-      const broken = {
-        cut: Object.keys(cuts).length > 0,
-        down: simulation.replicas.some(({ up }) => !up),
-        paused: Object.values(faults.hosts).some(({ paused }) => paused),
-        skew: Object.values(faults.hosts).some(({ clockOffset }) => clockOffset !== 0),
-        slow: Object.values(faults.fibres).some(({ loss, extra }) => loss > 0 || extra > 0),
-      };
-      for (const [kind, is] of Object.entries(broken)) {
-        expect([kind, bands.some((band) => band.kind === kind && band.open)]).toEqual([kind, is]);
-      }
-      for (const { from, to } of bands) expect(from).toBeLessThanOrEqual(to);
-    }),
-    { numRuns: 60 },
-  );
+  forAll(60, fc.array(act, { maxLength: 8 }), moment, (acts, now) => {
+    const interventions = acts.toSorted((a, b) => a.at - b.at);
+    const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
+    const simulation = createSimulation(run);
+    simulation.runUntil(now);
+    const { cuts, faults } = takeSlice(simulation, run);
+    const bands = bandsOf(simulation.scenario, run, now);
+    const broken = {
+      cut: Object.keys(cuts).length > 0,
+      down: simulation.replicas.some(({ up }) => !up),
+      paused: Object.values(faults.hosts).some(({ paused }) => paused),
+      skew: Object.values(faults.hosts).some(({ clockOffset }) => clockOffset !== 0),
+      slow: Object.values(faults.fibres).some(({ loss, extra }) => loss > 0 || extra > 0),
+    };
+    for (const [kind, is] of Object.entries(broken)) {
+      expect([kind, bands.some((band) => band.kind === kind && band.open)]).toEqual([kind, is]);
+    }
+    for (const { from, to } of bands) expect(from).toBeLessThanOrEqual(to);
+  });
 });
 
 test('the chart’s shading for a pause ends at a crash, and for clock skew when the offset is restored', () => {
@@ -182,46 +176,44 @@ test('the chart’s shading for a pause ends at a crash, and for clock skew when
 });
 
 test('ticks and bars stay within the plot, and labels do not overlap', () => {
-  fc.assert(
-    fc.property(
-      fc.integer({ min: 300, max: 1400 }),
-      fc.nat(200 * SECOND),
-      fc.array(fc.integer({ min: 40, max: 140 }), { minLength: 1, maxLength: 3 }),
-      fc.nat(5000),
-      (width, now, wanted, greatest) => {
-        const columns = columnsOf(now);
-        const plot = plotOf(columns, { width, plot: 120, label: 10 }, 2);
-        expect(plot.right).toBeLessThanOrEqual(width);
-        expect(plot.middle(0)).toBeGreaterThanOrEqual(plot.left);
-        expect(plot.middle(columns.drawn - 1)).toBeLessThanOrEqual(plot.right);
-        for (const { x } of plot.ticks) {
+  forAll(
+    fc.integer({ min: 300, max: 1400 }),
+    fc.nat(200 * SECOND),
+    fc.array(fc.integer({ min: 40, max: 140 }), { minLength: 1, maxLength: 3 }),
+    fc.nat(5000),
+    (width, now, wanted, greatest) => {
+      const columns = columnsOf(now);
+      const plot = plotOf(columns, { width, plot: 120, label: 10 }, 2);
+      expect(plot.right).toBeLessThanOrEqual(width);
+      expect(plot.middle(0)).toBeGreaterThanOrEqual(plot.left);
+      expect(plot.middle(columns.drawn - 1)).toBeLessThanOrEqual(plot.right);
+      for (const { x } of plot.ticks) {
+        expect(x).toBeGreaterThanOrEqual(plot.left);
+        expect(x).toBeLessThanOrEqual(plot.right + 0.001);
+      }
+      const heights = heightsOf(plot, greatest, true);
+      expect(heights.y(greatest)).toBeGreaterThanOrEqual(plot.top);
+      expect(heights.ticks.every((tick) => Number.isInteger(tick))).toBe(true);
+      const placed = spread(wanted, 140).toSorted((a, b) => a - b);
+      placed.forEach((y, i) => {
+        expect(y).toBeLessThanOrEqual(140);
+        if (i > 0) expect(y - placed[i - 1]!).toBeGreaterThanOrEqual(14.999);
+      });
+      const bands = bandsOf(
+        mumbaiScenario,
+        {
+          ...crowd('ap', [{ kind: 'cut', at: 1, fibres: ['harbour'] }]),
+          scenario: 'mumbai',
+        },
+        now,
+      );
+      for (const { bars } of faultStripRows(plot, bands, () => 'cut')) {
+        for (const { x, width: wide } of bars) {
           expect(x).toBeGreaterThanOrEqual(plot.left);
-          expect(x).toBeLessThanOrEqual(plot.right + 0.001);
+          expect(x + wide).toBeLessThanOrEqual(plot.right + 3);
         }
-        const heights = heightsOf(plot, greatest, true);
-        expect(heights.y(greatest)).toBeGreaterThanOrEqual(plot.top);
-        expect(heights.ticks.every((tick) => Number.isInteger(tick))).toBe(true);
-        const placed = spread(wanted, 140).toSorted((a, b) => a - b);
-        placed.forEach((y, i) => {
-          expect(y).toBeLessThanOrEqual(140);
-          if (i > 0) expect(y - placed[i - 1]!).toBeGreaterThanOrEqual(14.999);
-        });
-        const bands = bandsOf(
-          mumbaiScenario,
-          {
-            ...crowd('ap', [{ kind: 'cut', at: 1, fibres: ['harbour'] }]),
-            scenario: 'mumbai',
-          },
-          now,
-        );
-        for (const { bars } of faultStripRows(plot, bands, () => 'cut')) {
-          for (const { x, width: wide } of bars) {
-            expect(x).toBeGreaterThanOrEqual(plot.left);
-            expect(x + wide).toBeLessThanOrEqual(plot.right + 3);
-          }
-        }
-      },
-    ),
+      }
+    },
   );
 });
 

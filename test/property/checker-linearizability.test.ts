@@ -1,12 +1,10 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { RegisterChecker } from '../../src/engine/checker/register.ts';
 import type { Violation } from '../../src/engine/checker/verdict.ts';
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 import { firstBad, historyFrom, linearizable } from './checker-oracle.ts';
-
-// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
-vi.setConfig({ testTimeout: 60_000 });
+import { forAll } from '../for-all.ts';
 
 function flaggedAt(events: readonly HistoryEvent[]): number {
   const checker = new RegisterChecker();
@@ -20,13 +18,10 @@ test.each([
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
 ])('flags the same first non-linearizable prefix as the oracle, with %o', (shape) => {
-  fc.assert(
-    fc.property(fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
-      const events = historyFrom(ns, shape);
-      expect(flaggedAt(events)).toBe(firstBad(events));
-    }),
-    { numRuns: 600 },
-  );
+  forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
+    const events = historyFrom(ns, shape);
+    expect(flaggedAt(events)).toBe(firstBad(events));
+  });
 });
 
 // A violation's witness is complete only while the checker still retains the whole chain of updates, so use few
@@ -36,49 +31,43 @@ test.each([
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])('the witness is non-linearizable by itself, with %o', (shape) => {
   let found = 0;
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const checker = new RegisterChecker();
-      const events = historyFrom(ns, shape);
-      for (const event of events) {
-        const violation = checker.push(event);
-        if (!violation) continue;
-        found++;
-        const proof = new Set(violation.operations);
-        const told = events.slice(0, event.index + 1);
-        expect(linearizable(told.filter(({ operation }) => proof.has(operation)))).toBe(false);
-        expect(violation.operations).toContain(violation.blame);
-        expect(violation.operations.length).toBeLessThanOrEqual(8);
-        return;
-      }
-    }),
-    { numRuns: 3000 },
-  );
+  forAll(3000, numbers, (ns) => {
+    const checker = new RegisterChecker();
+    const events = historyFrom(ns, shape);
+    for (const event of events) {
+      const violation = checker.push(event);
+      if (!violation) continue;
+      found++;
+      const proof = new Set(violation.operations);
+      const told = events.slice(0, event.index + 1);
+      expect(linearizable(told.filter(({ operation }) => proof.has(operation)))).toBe(false);
+      expect(violation.operations).toContain(violation.blame);
+      expect(violation.operations.length).toBeLessThanOrEqual(8);
+      return;
+    }
+  });
   expect(found).toBeGreaterThan(300);
 });
 
 test('a cloned checker and its original evolve independently', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
-  fc.assert(
-    fc.property(numbers, numbers, fc.nat(100), (ns, other, share) => {
-      // Two histories share a prefix. The clone consumes the second before the original continues.
-      const events = historyFrom(ns);
-      const common = ns.slice(0, Math.floor((ns.length * share) / 100));
-      const branch = historyFrom([...common, ...other]);
-      const parts = events.findIndex(
-        (event, i) => JSON.stringify(event) !== JSON.stringify(branch[i]),
-      );
-      const at = parts === -1 ? events.length : parts;
-      const checker = new RegisterChecker();
-      verdicts(checker, events.slice(0, at));
-      const found = verdicts(checker.clone(), branch.slice(at));
-      expect(found).toEqual(verdicts(new RegisterChecker(), branch).slice(at));
-      const straight = verdicts(new RegisterChecker(), events);
-      expect(verdicts(checker, events.slice(at))).toEqual(straight.slice(at));
-    }),
-    { numRuns: 1000 },
-  );
+  forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
+    // Two histories share a prefix. The clone consumes the second before the original continues.
+    const events = historyFrom(ns);
+    const common = ns.slice(0, Math.floor((ns.length * share) / 100));
+    const branch = historyFrom([...common, ...other]);
+    const parts = events.findIndex(
+      (event, i) => JSON.stringify(event) !== JSON.stringify(branch[i]),
+    );
+    const at = parts === -1 ? events.length : parts;
+    const checker = new RegisterChecker();
+    verdicts(checker, events.slice(0, at));
+    const found = verdicts(checker.clone(), branch.slice(at));
+    expect(found).toEqual(verdicts(new RegisterChecker(), branch).slice(at));
+    const straight = verdicts(new RegisterChecker(), events);
+    expect(verdicts(checker, events.slice(at))).toEqual(straight.slice(at));
+  });
 });
 
 test('checker memory is bounded by concurrency, not history length', () => {
@@ -218,16 +207,13 @@ test.each([
 test('the online checker flags exactly the first non-linearizable prefix', () => {
   let bad = 0;
   let count = 0;
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const events = historyFrom(ns);
-      const first = firstBad(events);
-      count++;
-      if (first !== -1) bad++;
-      expect(flaggedAt(events)).toBe(first);
-    }),
-    { numRuns: 4000 },
-  );
+  forAll(4000, numbers, (ns) => {
+    const events = historyFrom(ns);
+    const first = firstBad(events);
+    count++;
+    if (first !== -1) bad++;
+    expect(flaggedAt(events)).toBe(first);
+  });
   // Guard against a vacuous test: both verdicts must be common.
   expect(bad).toBeGreaterThan(count / 10);
   expect(bad).toBeLessThan((count * 9) / 10);

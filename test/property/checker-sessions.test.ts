@@ -7,6 +7,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { History } from '../../src/engine/history/recorder.ts';
 import { INITIAL, operationId } from '../../src/engine/model.ts';
 import type { Operation, OperationId, Reply, VersionId } from '../../src/engine/model.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5000 : 500;
 
@@ -327,15 +328,12 @@ test.each([
   ['the servers’ order', true],
 ] as const)('using %s, the checker finds the same violations as the oracle', (_, ordered) => {
   const seen = new Set<string>();
-  fc.assert(
-    fc.property(fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
-      const driver = random(draws, ordered);
-      const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
-      expect(named(driver.found)).toEqual(expected);
-      for (const { guarantee } of driver.found) seen.add(guarantee);
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
+    const driver = random(draws, ordered);
+    const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
+    expect(named(driver.found)).toEqual(expected);
+    for (const { guarantee } of driver.found) seen.add(guarantee);
+  });
   expect(seen.size).toBe(4);
 });
 
@@ -351,26 +349,24 @@ test('events pushed to a cloned checker do not affect the original', () => {
 });
 
 test('a checker cloned mid-history reaches the same verdicts as the original', () => {
-  fc.assert(
-    fc.property(fc.array(draw, { minLength: 20, maxLength: 60, size: 'max' }), (draws) => {
-      const driver = random(draws, true);
-      const whole = new SessionChecker((a, b) => driver.stamps.get(a)! - driver.stamps.get(b)!);
-      let copy: SessionChecker | null = null;
-      const history = new History();
-      let events = 0;
-      history.listen((event, record) => {
-        if (events++ === draws.length >> 1) copy = whole.clone();
-        whole.push(event, record);
-        copy?.push(event, record);
-      });
-      replay(history, driver.history.records);
-      if (!copy) return;
-      expect((copy as SessionChecker).violations).toEqual(whole.violations);
-      for (let client = 0; client < 4; client++) {
-        expect((copy as SessionChecker).status(client)).toEqual(whole.status(client));
-      }
-    }),
-  );
+  forAll(fc.array(draw, { minLength: 20, maxLength: 60, size: 'max' }), (draws) => {
+    const driver = random(draws, true);
+    const whole = new SessionChecker((a, b) => driver.stamps.get(a)! - driver.stamps.get(b)!);
+    let copy: SessionChecker | null = null;
+    const history = new History();
+    let events = 0;
+    history.listen((event, record) => {
+      if (events++ === draws.length >> 1) copy = whole.clone();
+      whole.push(event, record);
+      copy?.push(event, record);
+    });
+    replay(history, driver.history.records);
+    if (!copy) return;
+    expect((copy as SessionChecker).violations).toEqual(whole.violations);
+    for (let client = 0; client < 4; client++) {
+      expect((copy as SessionChecker).status(client)).toEqual(whole.status(client));
+    }
+  });
 });
 
 function replay(history: History, records: readonly OperationRecord[]): void {

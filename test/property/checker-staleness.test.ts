@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { StalenessMeter } from '../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -7,9 +7,7 @@ import { completionEvent, eventsOf, invokeEvent } from '../../src/engine/history
 import { INITIAL } from '../../src/engine/model.ts';
 import { recordsFrom } from './history-records.ts';
 import { litmus } from './litmus.ts';
-
-// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
-vi.setConfig({ testTimeout: 60_000 });
+import { forAll } from '../for-all.ts';
 
 function definition(
   read: OperationRecord,
@@ -43,28 +41,21 @@ test('a read whose reply has no version is not measured for staleness', () => {
 
 test('each read’s k- and t-staleness match the definition', () => {
   let stale = 0;
-  fc.assert(
-    fc.property(
-      fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 400, size: 'max' }),
-      (ns) => {
-        const records = recordsFrom(ns);
-        const lookup = (id: number): OperationRecord | undefined =>
-          records.find((r) => r.id === id);
-        const meter = new StalenessMeter();
-        for (const event of eventsOf(records)) {
-          const record = lookup(event.operation)!;
-          const now = event.type === 'invoke' ? invokeEvent(record) : completionEvent(record);
-          const measured = meter.push(now, record, lookup);
-          if (event.type !== 'ok' || event.f !== 'read') {
-            expect(measured).toBeNull();
-            continue;
-          }
-          if (measured!.k > 0) stale++;
-          expect(measured).toEqual(definition(record, records));
-        }
-      },
-    ),
-    { numRuns: 200 },
-  );
+  forAll(200, fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 400, size: 'max' }), (ns) => {
+    const records = recordsFrom(ns);
+    const lookup = (id: number): OperationRecord | undefined => records.find((r) => r.id === id);
+    const meter = new StalenessMeter();
+    for (const event of eventsOf(records)) {
+      const record = lookup(event.operation)!;
+      const now = event.type === 'invoke' ? invokeEvent(record) : completionEvent(record);
+      const measured = meter.push(now, record, lookup);
+      if (event.type !== 'ok' || event.f !== 'read') {
+        expect(measured).toBeNull();
+        continue;
+      }
+      if (measured!.k > 0) stale++;
+      expect(measured).toEqual(definition(record, records));
+    }
+  });
   expect(stale).toBeGreaterThan(50);
 });

@@ -7,6 +7,7 @@ import * as set from '../../src/engine/datatypes/set/state.ts';
 import type { ChangeTag } from '../../src/engine/datatypes/record.ts';
 import * as text from '../../src/engine/datatypes/text/state.ts';
 import type { Content, Json } from '../../src/engine/model.ts';
+import { forAll } from '../for-all.ts';
 
 const CITIES = 3;
 
@@ -81,27 +82,23 @@ function replay<S extends object>(kind: Crdt<S>, steps: readonly Step[]): S[] {
 function laws<S extends object>(name: string, kind: Crdt<S>): void {
   describe(name, () => {
     test('join is commutative, associative and idempotent', () => {
-      fc.assert(
-        fc.property(stepLists, (steps) => {
-          const [a, b, c] = replay(kind, steps) as [S, S, S];
-          const { join } = kind;
-          expect(join(a, b)).toEqual(join(b, a));
-          expect(join(join(a, b), c)).toEqual(join(a, join(b, c)));
-          expect(join(a, a)).toEqual(a);
-          expect(join(join(a, b), b)).toEqual(join(a, b));
-        }),
-      );
+      forAll(stepLists, (steps) => {
+        const [a, b, c] = replay(kind, steps) as [S, S, S];
+        const { join } = kind;
+        expect(join(a, b)).toEqual(join(b, a));
+        expect(join(join(a, b), c)).toEqual(join(a, join(b, c)));
+        expect(join(a, a)).toEqual(a);
+        expect(join(join(a, b), b)).toEqual(join(a, b));
+      });
     });
 
     test('merging the same states in any order gives the same value', () => {
-      fc.assert(
-        fc.property(stepLists, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (steps, order) => {
-          const copies = replay(kind, steps);
-          const all = copies.reduce(kind.join);
-          const otherwise = order.map((i) => copies[i]!).reduce(kind.join);
-          expect(kind.shown(otherwise)).toEqual(kind.shown(all));
-        }),
-      );
+      forAll(stepLists, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (steps, order) => {
+        const copies = replay(kind, steps);
+        const all = copies.reduce(kind.join);
+        const otherwise = order.map((i) => copies[i]!).reduce(kind.join);
+        expect(kind.shown(otherwise)).toEqual(kind.shown(all));
+      });
     });
   });
 }
@@ -239,42 +236,38 @@ describe('counting acknowledged characters missing from a text', () => {
   test('gives zero after a full merge, and at most the undelivered characters otherwise', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
-    fc.assert(
-      fc.property(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {
-        const held = Array.from({ length: CITIES }, () => initial(0));
-        for (const [replica, text, at] of steps) {
-          const insert = { kind: 'act', name: 'insert', fields: { at, text } } as const;
-          held[replica] = change(held[replica]!, insert, { replica })!;
-        }
-        const words = steps.map(([, text]) => text);
-        expect(missingCount(held.reduce(join!), ...words)).toBe(0);
-        const others = steps.filter(([replica]) => replica !== 0).map(([, text]) => text);
-        expect(missingCount(held[0]!, ...words)).toBeLessThanOrEqual(others.join('').length);
-        expect(missingCount(initial(0), ...words)).toBe(words.join('').length);
-      }),
-    );
+    forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {
+      const held = Array.from({ length: CITIES }, () => initial(0));
+      for (const [replica, text, at] of steps) {
+        const insert = { kind: 'act', name: 'insert', fields: { at, text } } as const;
+        held[replica] = change(held[replica]!, insert, { replica })!;
+      }
+      const words = steps.map(([, text]) => text);
+      expect(missingCount(held.reduce(join!), ...words)).toBe(0);
+      const others = steps.filter(([replica]) => replica !== 0).map(([, text]) => text);
+      expect(missingCount(held[0]!, ...words)).toBeLessThanOrEqual(others.join('').length);
+      expect(missingCount(initial(0), ...words)).toBe(words.join('').length);
+    });
   });
 });
 
 test('a stock split into per-replica shares is never oversold, under any merges', () => {
   const { change, initial, join } = KINDS.shares;
   const copies = CITIES;
-  fc.assert(
-    fc.property(stepLists, (steps) => {
-      const held = Array.from({ length: CITIES }, () => initial(10));
-      let sold = 0;
-      for (const { by: replica, from, draw } of steps) {
-        if (from !== null) {
-          held[replica] = join!(held[replica]!, held[from]!);
-          continue;
-        }
-        const amount = 1 + (draw % 3);
-        const next = change(held[replica]!, { kind: 'pay', amount }, { replica, copies });
-        if (next) sold += amount;
-        held[replica] = next ?? held[replica]!;
+  forAll(stepLists, (steps) => {
+    const held = Array.from({ length: CITIES }, () => initial(10));
+    let sold = 0;
+    for (const { by: replica, from, draw } of steps) {
+      if (from !== null) {
+        held[replica] = join!(held[replica]!, held[from]!);
+        continue;
       }
-      expect(sold).toBeLessThanOrEqual(10);
-      expect(held.reduce(join!).data).toBe(10 - sold);
-    }),
-  );
+      const amount = 1 + (draw % 3);
+      const next = change(held[replica]!, { kind: 'pay', amount }, { replica, copies });
+      if (next) sold += amount;
+      held[replica] = next ?? held[replica]!;
+    }
+    expect(sold).toBeLessThanOrEqual(10);
+    expect(held.reduce(join!).data).toBe(10 - sold);
+  });
 });

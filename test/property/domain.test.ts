@@ -9,6 +9,7 @@ import { operationsOf } from '../../src/engine/history/recorded.ts';
 import type { RecordedEvent, RecordedOperation } from '../../src/engine/history/recorded.ts';
 import { asciiHistory } from './ascii-histories.ts';
 import { litmus } from './litmus.ts';
+import { forAll } from '../for-all.ts';
 
 type Row = readonly [process: number, type: RecordedEvent['type'], f: string, value?: unknown];
 
@@ -133,26 +134,24 @@ describe('bank invariant', () => {
       seen: fc.constantFrom('whole', 'not', 'whole', 'not', 'taken', 'put'),
     });
     let found = 0;
-    fc.assert(
-      fc.property(fc.array(transfer, { minLength: 1, maxLength: 6 }), (drawn) => {
-        const accounts: Record<string, number> = { ...init };
-        const rows = drawn.map(({ from, step, amount, seen }, at): Row => {
-          const [payer, payee] = [names[from]!, names[(from + step) % 3]!];
-          if (seen === 'whole' || seen === 'taken') accounts[payer]! -= amount;
-          if (seen === 'whole' || seen === 'put') accounts[payee]! += amount;
-          return [at, 'invoke', 'transfer', move(payer, payee, amount)];
-        });
-        const operations = operationsFrom(...rows, ...once(99, 'read', null, accounts));
-        const { verdict, first } = judgeBank(init, operations, { mayOwe: true });
-        const halves = drawn.filter(({ seen }) => seen === 'taken' || seen === 'put').length;
-        const isOff = Object.values(accounts).reduce((a, b) => a + b) !== 100;
-        expect(verdict).toBe(isOff ? 'violated' : 'ok');
-        if (!isOff) return;
-        expect(first!.blame.length).toBeGreaterThan(0);
-        expect(first!.blame.length).toBeLessThanOrEqual(halves);
-        found++;
-      }),
-    );
+    forAll(fc.array(transfer, { minLength: 1, maxLength: 6 }), (drawn) => {
+      const accounts: Record<string, number> = { ...init };
+      const rows = drawn.map(({ from, step, amount, seen }, at): Row => {
+        const [payer, payee] = [names[from]!, names[(from + step) % 3]!];
+        if (seen === 'whole' || seen === 'taken') accounts[payer]! -= amount;
+        if (seen === 'whole' || seen === 'put') accounts[payee]! += amount;
+        return [at, 'invoke', 'transfer', move(payer, payee, amount)];
+      });
+      const operations = operationsFrom(...rows, ...once(99, 'read', null, accounts));
+      const { verdict, first } = judgeBank(init, operations, { mayOwe: true });
+      const halves = drawn.filter(({ seen }) => seen === 'taken' || seen === 'put').length;
+      const isOff = Object.values(accounts).reduce((a, b) => a + b) !== 100;
+      expect(verdict).toBe(isOff ? 'violated' : 'ok');
+      if (!isOff) return;
+      expect(first!.blame.length).toBeGreaterThan(0);
+      expect(first!.blame.length).toBeLessThanOrEqual(halves);
+      found++;
+    });
     expect(found).toBeGreaterThan(10);
   });
 });

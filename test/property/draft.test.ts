@@ -31,6 +31,7 @@ import {
 import { decodeLink } from '../../src/share/link.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
+import { forAll } from '../for-all.ts';
 
 /** 'upi-evening' is omitted: it only adds banks and background clients, which make validation slow. */
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
@@ -119,28 +120,26 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
 test('no removal or rename leaves a dangling reference', () => {
-  fc.assert(
-    fc.property(
-      fc.constantFrom(...SOUND),
-      fc.array(edit, { minLength: 1, maxLength: 5 }),
-      (scenario, edits) => {
-        const text = JSON.stringify(scenario);
-        let draft = scenario;
-        for (const [step, { what, at, to }] of edits.entries()) {
-          const items = draft[LISTS[what]];
-          const id = items[at % Math.max(1, items.length)]?.id;
-          if (id === undefined) continue;
-          draft =
-            to === null
-              ? removeEntity(draft, what, id)
-              : renameEntity(draft, what, id, `${to}-${step}`);
-          const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
-          expect(left).toEqual([]);
-        }
-        expect(JSON.stringify(scenario)).toBe(text);
-      },
-    ),
-    { numRuns: process.env['PROVE'] ? 500 : 150 },
+  forAll(
+    process.env['PROVE'] ? 500 : 150,
+    fc.constantFrom(...SOUND),
+    fc.array(edit, { minLength: 1, maxLength: 5 }),
+    (scenario, edits) => {
+      const text = JSON.stringify(scenario);
+      let draft = scenario;
+      for (const [step, { what, at, to }] of edits.entries()) {
+        const items = draft[LISTS[what]];
+        const id = items[at % Math.max(1, items.length)]?.id;
+        if (id === undefined) continue;
+        draft =
+          to === null
+            ? removeEntity(draft, what, id)
+            : renameEntity(draft, what, id, `${to}-${step}`);
+        const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
+        expect(left).toEqual([]);
+      }
+      expect(JSON.stringify(scenario)).toBe(text);
+    },
   );
 });
 

@@ -14,6 +14,7 @@ import {
 } from '../../src/engine/protocol/dynamo/quorum-math.ts';
 import { LEVELS, allSettings } from '../engine/quorum-prediction-runs.ts';
 import { SECOND, cluster, groups, invoke, read, run, write } from '../trace/dynamo/cluster.ts';
+import { forAll } from '../for-all.ts';
 
 /** All smallest replica sets that satisfy the requirement. */
 function choices(required: Requirement, regions: readonly string[]): number[][] {
@@ -36,34 +37,31 @@ const anyPlaces = fc.array(fc.constantFrom('delhi', 'mumbai', 'bengaluru'), {
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 6 }));
 
 test('the computed minimum overlap of read and write quorums matches brute force', () => {
-  fc.assert(
-    fc.property(anyPlaces, anyLevel, anyLevel, fc.nat(), fc.nat(), (regions, w, r, at, at2) => {
-      const owners = regions.map((_, replica) => replica);
-      const regionOf = (replica: number): string => regions[replica]!;
-      const asked = (level: ConsistencyLevel, local: number): Requirement =>
-        requirement(level, owners, regionOf, regions[local % regions.length]!);
-      const [waits, asks] = [asked(w, at), asked(r, at2)];
-      const possible = (required: Requirement): boolean =>
-        shortage(required, owners, regionOf) === null;
-      if (!possible(waits) || !possible(asks)) return;
-      const oracle = Math.min(
-        ...choices(waits, regions).flatMap((some) =>
-          choices(asks, regions).map((others) => shared(some, others)),
-        ),
-      );
-      expect(fewestShared(waits, asks, owners.length)).toBe(oracle);
-      const shown = leastOverlap(waits, asks, owners, regionOf);
-      expect(shared(shown.write, shown.read)).toBe(oracle);
-      for (const [required, cover] of [
-        [waits, shown.write],
-        [asks, shown.read],
-      ] as const) {
-        expect(shortage(required, cover, regionOf)).toBeNull();
-        expect(new Set(cover).size).toBe(required.reduce((sum, { need }) => sum + need, 0));
-      }
-    }),
-    { numRuns: 1000 },
-  );
+  forAll(1000, anyPlaces, anyLevel, anyLevel, fc.nat(), fc.nat(), (regions, w, r, at, at2) => {
+    const owners = regions.map((_, replica) => replica);
+    const regionOf = (replica: number): string => regions[replica]!;
+    const asked = (level: ConsistencyLevel, local: number): Requirement =>
+      requirement(level, owners, regionOf, regions[local % regions.length]!);
+    const [waits, asks] = [asked(w, at), asked(r, at2)];
+    const possible = (required: Requirement): boolean =>
+      shortage(required, owners, regionOf) === null;
+    if (!possible(waits) || !possible(asks)) return;
+    const oracle = Math.min(
+      ...choices(waits, regions).flatMap((some) =>
+        choices(asks, regions).map((others) => shared(some, others)),
+      ),
+    );
+    expect(fewestShared(waits, asks, owners.length)).toBe(oracle);
+    const shown = leastOverlap(waits, asks, owners, regionOf);
+    expect(shared(shown.write, shown.read)).toBe(oracle);
+    for (const [required, cover] of [
+      [waits, shown.write],
+      [asks, shown.read],
+    ] as const) {
+      expect(shortage(required, cover, regionOf)).toBeNull();
+      expect(new Set(cover).size).toBe(required.reduce((sum, { need }) => sum + need, 0));
+    }
+  });
 });
 
 /** The partition separates replicas 0 and 1 from the rest. */

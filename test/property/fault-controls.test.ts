@@ -17,6 +17,7 @@ import { fibresUnder } from '../../src/render/fault-marks.ts';
 import { loadFaultMessages } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
+import { forAll } from '../for-all.ts';
 
 const HOSTS = mumbai.hosts.map(({ id }) => id);
 const PAIRS = HOSTS.flatMap((a) =>
@@ -105,13 +106,11 @@ const somePairs = fc.subarray(PAIRS);
 
 describe('directed host pairs', () => {
   it('grouping blocked pairs includes each pair exactly once', () => {
-    fc.assert(
-      fc.property(somePairs, (pairs) => {
-        const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
-        const found = groupHostPairs(pairs, HOSTS).flat().map(key);
-        expect(found.toSorted()).toEqual(pairs.map(key).toSorted());
-      }),
-    );
+    forAll(somePairs, (pairs) => {
+      const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
+      const found = groupHostPairs(pairs, HOSTS).flat().map(key);
+      expect(found.toSorted()).toEqual(pairs.map(key).toSorted());
+    });
   });
 
   it('a set of pairs is classified as one, both, from, to or many', () => {
@@ -127,39 +126,35 @@ describe('directed host pairs', () => {
   });
 
   it('a host counts as unable to send or receive exactly when all such pairs are blocked', () => {
-    fc.assert(
-      fc.property(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
-        const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
-        const network = { faults, groups: [] };
-        const heard = allFrom(host, HOSTS).some(
-          ([, to]) => linkStateBetween(network, [], host, to) === 'hears',
-        );
-        const hears = allTo(host, HOSTS).some(
-          ([from]) => linkStateBetween(network, [], from, host) === 'hears',
-        );
-        const { kind } = hostIsolation(network, host, HOSTS);
-        expect(kind === 'dumb' || kind === 'alone').toBe(!heard);
-        expect(kind === 'deaf' || kind === 'alone').toBe(!hears);
-      }),
-    );
+    forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
+      const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
+      const network = { faults, groups: [] };
+      const heard = allFrom(host, HOSTS).some(
+        ([, to]) => linkStateBetween(network, [], host, to) === 'hears',
+      );
+      const hears = allTo(host, HOSTS).some(
+        ([from]) => linkStateBetween(network, [], from, host) === 'hears',
+      );
+      const { kind } = hostIsolation(network, host, HOSTS);
+      expect(kind === 'dumb' || kind === 'alone').toBe(!heard);
+      expect(kind === 'deaf' || kind === 'alone').toBe(!hears);
+    });
   });
 });
 
 it('a setting intervention’s path parses back, and a loss rate keeps six decimals', () => {
-  fc.assert(
-    fc.property(
-      fc.constantFrom('loss' as const, 'extra' as const, 'disk' as const),
-      fc.double({ min: 0, max: 1, noNaN: true }),
-      (what, value) => {
-        const intervention = setIntervention(what, 'harbour', value);
-        if (intervention.kind !== 'set') throw new Error('no setting');
-        expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
-        expect(Math.abs(intervention.value - value)).toBeLessThanOrEqual(
-          what === 'loss' ? 5e-7 : 0.5,
-        );
-        expect(Number((intervention.value * 1e6).toFixed(6)) % 1).toBe(0);
-      },
-    ),
+  forAll(
+    fc.constantFrom('loss' as const, 'extra' as const, 'disk' as const),
+    fc.double({ min: 0, max: 1, noNaN: true }),
+    (what, value) => {
+      const intervention = setIntervention(what, 'harbour', value);
+      if (intervention.kind !== 'set') throw new Error('no setting');
+      expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
+      expect(Math.abs(intervention.value - value)).toBeLessThanOrEqual(
+        what === 'loss' ? 5e-7 : 0.5,
+      );
+      expect(Number((intervention.value * 1e6).toFixed(6)) % 1).toBe(0);
+    },
   );
 });
 
@@ -170,16 +165,14 @@ it('the draggable storm affects exactly the cables within its radius', () => {
     x: fc.double({ min: 0, max: 704, noNaN: true }),
     y: fc.double({ min: 0, max: 659, noNaN: true }),
   });
-  fc.assert(
-    fc.property(at, fc.integer({ min: 10, max: 200 }), (middle, radius) => {
-      const under = fibresUnder(layout, middle, radius);
-      for (const { fibre, points } of layout.cables) {
-        const nearest = Math.min(...points.map((point) => distance(point, middle)));
-        // `nearest` is measured at sample points. The curve can be closer between two of them, by at most half
-        // their spacing, hence the margin.
-        if (nearest <= radius) expect(under).toContain(fibre);
-        if (nearest > radius + 12) expect(under).not.toContain(fibre);
-      }
-    }),
-  );
+  forAll(at, fc.integer({ min: 10, max: 200 }), (middle, radius) => {
+    const under = fibresUnder(layout, middle, radius);
+    for (const { fibre, points } of layout.cables) {
+      const nearest = Math.min(...points.map((point) => distance(point, middle)));
+      // `nearest` is measured at sample points. The curve can be closer between two of them, by at most half
+      // their spacing, hence the margin.
+      if (nearest <= radius) expect(under).toContain(fibre);
+      if (nearest > radius + 12) expect(under).not.toContain(fibre);
+    }
+  });
 });

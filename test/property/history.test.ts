@@ -1,14 +1,12 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ChunkedList } from '../../src/engine/history/chunked-list.ts';
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
 import type { Operation, Reply } from '../../src/engine/model.ts';
 import { operationId } from '../../src/engine/model.ts';
 import { historyOf } from './history-records.ts';
-
-// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
-vi.setConfig({ testTimeout: 60_000 });
+import { forAll } from '../for-all.ts';
 
 test('ChunkedList clones are independent of later pushes and sets', () => {
   const command = fc.oneof(
@@ -16,31 +14,29 @@ test('ChunkedList clones are independent of later pushes and sets', () => {
     fc.record({ kind: fc.constant('set' as const), on: fc.nat(4), where: fc.nat() }),
     fc.record({ kind: fc.constant('clone' as const), on: fc.nat(4) }),
   );
-  fc.assert(
-    fc.property(fc.nat(600), fc.array(command, { maxLength: 60 }), (length, commands) => {
-      const first = new ChunkedList<number>();
-      for (let i = 0; i < length; i++) first.push(i);
-      const lists = [{ list: first, model: first.toArray() }];
-      let fresh = 10_000;
-      for (const command of commands) {
-        const { list, model } = lists[command.on % lists.length]!;
-        if (command.kind === 'push') {
-          list.push(++fresh);
-          model.push(fresh);
-        } else if (command.kind === 'clone') {
-          lists.push({ list: list.clone(), model: model.slice() });
-        } else if (model.length > 0) {
-          list.set(command.where % model.length, ++fresh);
-          model[command.where % model.length] = fresh;
-        }
+  forAll(fc.nat(600), fc.array(command, { maxLength: 60 }), (length, commands) => {
+    const first = new ChunkedList<number>();
+    for (let i = 0; i < length; i++) first.push(i);
+    const lists = [{ list: first, model: first.toArray() }];
+    let fresh = 10_000;
+    for (const command of commands) {
+      const { list, model } = lists[command.on % lists.length]!;
+      if (command.kind === 'push') {
+        list.push(++fresh);
+        model.push(fresh);
+      } else if (command.kind === 'clone') {
+        lists.push({ list: list.clone(), model: model.slice() });
+      } else if (model.length > 0) {
+        list.set(command.where % model.length, ++fresh);
+        model[command.where % model.length] = fresh;
       }
-      for (const { list, model } of lists) {
-        expect(list.toArray()).toEqual(model);
-        expect(list.length).toBe(model.length);
-        expect(list.at(model.length)).toBeUndefined();
-      }
-    }),
-  );
+    }
+    for (const { list, model } of lists) {
+      expect(list.toArray()).toEqual(model);
+      expect(list.length).toBe(model.length);
+      expect(list.at(model.length)).toBeUndefined();
+    }
+  });
 });
 
 const invocation = (ordinal: number, op: Operation) => ({
@@ -82,21 +78,19 @@ test('completing an operation in a cloned history does not affect the original',
 });
 
 test('listeners receive the same events, in order, as are derived from the records', () => {
-  fc.assert(
-    fc.property(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
-      const recorded = historyOf(ns);
-      const heard: HistoryEvent[] = [];
-      const again = new History();
-      again.listen((event) => heard.push(event));
-      for (const event of eventsOf(recorded.records)) {
-        const record = recorded.operation(event.operation)!;
-        if (event.type === 'invoke') again.invoke(record);
-        else again.complete(record.id, record.finishedAt, record.reply!);
-      }
-      expect(heard).toEqual(eventsOf(recorded.records));
-      expect(heard.map(({ index }) => index)).toEqual(heard.map((_, i) => i));
-    }),
-  );
+  forAll(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
+    const recorded = historyOf(ns);
+    const heard: HistoryEvent[] = [];
+    const again = new History();
+    again.listen((event) => heard.push(event));
+    for (const event of eventsOf(recorded.records)) {
+      const record = recorded.operation(event.operation)!;
+      if (event.type === 'invoke') again.invoke(record);
+      else again.complete(record.id, record.finishedAt, record.reply!);
+    }
+    expect(heard).toEqual(eventsOf(recorded.records));
+    expect(heard.map(({ index }) => index)).toEqual(heard.map((_, i) => i));
+  });
 });
 
 const end = (op: Operation, reply: Reply): HistoryEvent => {

@@ -4,6 +4,7 @@ import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
 import { FLAP_WINDOW, STORM_SLOWER } from '../../src/engine/network/conditions.ts';
 import { crash, cut, idle, startKernel, restart, sender } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
+import { forAll } from '../for-all.ts';
 
 type PairKind = 'block' | 'unblock' | 'hold' | 'release';
 const pair = (kind: PairKind, at: number, from = 0, to = 1): ResolvedIntervention => ({
@@ -274,28 +275,21 @@ test('under random faults, every sent message is delivered, dropped or waiting',
     at.map((when) => cut(when, 0)),
     fc.record({ kind: fc.constant('heal' as const), at, fibres: fc.constant([0]) }),
   );
-  fc.assert(
-    fc.property(
-      fc.array(act, { maxLength: 14 }),
-      fc.integer({ min: 1, max: 3000 }),
-      (acts, when) => {
-        const { kernel, watcher } = startKernel(two(instants, acts));
-        kernel.runUntil(when);
-        const fork = kernel.clone();
-        kernel.runUntil(20_000);
-        fork.runUntil(20_000);
-        expect(fork.traceHash()).toBe(kernel.traceHash());
-        const { sent, delivered, lost } = kernel.messages;
-        const waiting = kernel.flights(0);
-        expect(sent).toBe(delivered + lost + waiting.length);
-        const isHeld = kernel.pairs('hold').length > 0 || kernel.replicas[1]!.paused;
-        expect(waiting.every(({ fate }) => fate === 'waiting')).toBe(true);
-        if (!isHeld) expect(waiting).toEqual([]);
-        expect(new Set(watcher.flights.map(({ id }) => id)).size).toBe(sent);
-      },
-    ),
-    { numRuns: 300 },
-  );
+  forAll(300, fc.array(act, { maxLength: 14 }), fc.integer({ min: 1, max: 3000 }), (acts, when) => {
+    const { kernel, watcher } = startKernel(two(instants, acts));
+    kernel.runUntil(when);
+    const fork = kernel.clone();
+    kernel.runUntil(20_000);
+    fork.runUntil(20_000);
+    expect(fork.traceHash()).toBe(kernel.traceHash());
+    const { sent, delivered, lost } = kernel.messages;
+    const waiting = kernel.flights(0);
+    expect(sent).toBe(delivered + lost + waiting.length);
+    const isHeld = kernel.pairs('hold').length > 0 || kernel.replicas[1]!.paused;
+    expect(waiting.every(({ fate }) => fate === 'waiting')).toBe(true);
+    if (!isHeld) expect(waiting).toEqual([]);
+    expect(new Set(watcher.flights.map(({ id }) => id)).size).toBe(sent);
+  });
 });
 
 test('after a pause, messages already in service or queued are handled before newer ones', () => {

@@ -4,6 +4,7 @@ import { expected, sampleDelay } from '../../src/engine/kernel/delay.ts';
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { uniformInteger, KeyedRandom, mixHash, purpose } from '../../src/engine/kernel/random.ts';
 import { exp, ln, power } from '../../src/engine/kernel/exact-math.ts';
+import { forAll } from '../for-all.ts';
 
 const bits = (x: number): string => Buffer.from(new Float64Array([x]).buffer).toString('hex');
 
@@ -13,33 +14,22 @@ function relative(actual: number, wanted: number): number {
 
 test('ln, exp and power agree with Math to 1e-13', () => {
   const positive = fc.double({ min: 1e-300, max: 1e300, noNaN: true });
-  fc.assert(
-    fc.property(positive, (x) => {
-      expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
-    }),
-    { numRuns: 2000 },
-  );
-  fc.assert(
-    fc.property(fc.double({ min: 0.5, max: 2, noNaN: true }), (x) => {
-      expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
-    }),
-    { numRuns: 2000 },
-  );
-  fc.assert(
-    fc.property(fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
-      expect(relative(exp(x), Math.exp(x))).toBeLessThan(1e-13);
-    }),
-    { numRuns: 2000 },
-  );
-  fc.assert(
-    fc.property(
-      fc.double({ min: 1e-10, max: 1, noNaN: true }),
-      fc.double({ min: -10, max: 10, noNaN: true }),
-      (x, y) => {
-        expect(relative(power(x, y), x ** y)).toBeLessThan(1e-13);
-      },
-    ),
-    { numRuns: 2000 },
+  forAll(2000, positive, (x) => {
+    expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
+  });
+  forAll(2000, fc.double({ min: 0.5, max: 2, noNaN: true }), (x) => {
+    expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
+  });
+  forAll(2000, fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
+    expect(relative(exp(x), Math.exp(x))).toBeLessThan(1e-13);
+  });
+  forAll(
+    2000,
+    fc.double({ min: 1e-10, max: 1, noNaN: true }),
+    fc.double({ min: -10, max: 10, noNaN: true }),
+    (x, y) => {
+      expect(relative(power(x, y), x ** y)).toBeLessThan(1e-13);
+    },
   );
 });
 
@@ -159,13 +149,11 @@ const simple: fc.Arbitrary<Delay> = fc.oneof(
 const unit = fc.nat(2 ** 32 - 1).map((x) => x / 2 ** 32);
 
 test('a sampled delay is a whole number of microseconds and monotonic in the draw', () => {
-  fc.assert(
-    fc.property(simple, unit, unit, (delay, a, b) => {
-      const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
-      expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
-      expect(low).toBeLessThanOrEqual(high);
-    }),
-  );
+  forAll(simple, unit, unit, (delay, a, b) => {
+    const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
+    expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
+    expect(low).toBeLessThanOrEqual(high);
+  });
 });
 
 test('a delay’s sample mean matches the expected value used for routing', () => {

@@ -18,6 +18,7 @@ import {
   sender,
 } from './kernel-harness.ts';
 import type { ReplicaScript } from './kernel-harness.ts';
+import { forAll } from '../for-all.ts';
 
 const DISK = { kind: 'constant', micros: 500 } as const;
 
@@ -175,39 +176,31 @@ test('exactly the records covered by a completed sync survive a crash at any tim
     minLength: 1,
     maxLength: 15,
   });
-  fc.assert(
-    fc.property(
-      instants,
-      fc.integer({ min: 1, max: 7000 }),
-      fc.boolean(),
-      (times, crashAt, wait) => {
-        const sorted = times.toSorted((a, b) => a - b);
-        const plan = Object.fromEntries(
-          sorted.map((time): [number, ReplicaScript] => [
-            time,
-            (_s, _i, out) => out.persist(record(`r${time}`), wait),
-          ]),
-        );
-        const { kernel } = startKernel({
-          sites: 1,
-          acts: [at(plan)],
-          disk: DISK,
-          interventions: [crash(crashAt, 0)],
-        });
-        kernel.runUntil(20_000);
-        // Model of group commit: a sync starts at the next record, or when the previous sync ends.
-        let durable = 0;
-        for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
-          durable = sorted.filter((time) => time <= begin).length;
-          begin = Math.max(begin + 500, sorted[durable] ?? Infinity);
-        }
-        const survived = sorted.slice(0, durable).map((time) => `r${time}`);
-        expect(kernel.replicas[0]!.journal.map(({ kind }) => kind)).toEqual(survived);
-        expect(kernel.replicas[0]!.up).toBe(false);
-      },
-    ),
-    { numRuns: 300 },
-  );
+  forAll(300, instants, fc.integer({ min: 1, max: 7000 }), fc.boolean(), (times, crashAt, wait) => {
+    const sorted = times.toSorted((a, b) => a - b);
+    const plan = Object.fromEntries(
+      sorted.map((time): [number, ReplicaScript] => [
+        time,
+        (_s, _i, out) => out.persist(record(`r${time}`), wait),
+      ]),
+    );
+    const { kernel } = startKernel({
+      sites: 1,
+      acts: [at(plan)],
+      disk: DISK,
+      interventions: [crash(crashAt, 0)],
+    });
+    kernel.runUntil(20_000);
+    // Model of group commit: a sync starts at the next record, or when the previous sync ends.
+    let durable = 0;
+    for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
+      durable = sorted.filter((time) => time <= begin).length;
+      begin = Math.max(begin + 500, sorted[durable] ?? Infinity);
+    }
+    const survived = sorted.slice(0, durable).map((time) => `r${time}`);
+    expect(kernel.replicas[0]!.journal.map(({ kind }) => kind)).toEqual(survived);
+    expect(kernel.replicas[0]!.up).toBe(false);
+  });
 });
 
 test('a snapshot truncates the journal only once it is synced', () => {
@@ -284,41 +277,38 @@ test('a timer fires once at its latest deadline, and never if cancelled', () => 
     wait: fc.option(fc.integer({ min: 1, max: 300 })),
   });
   const script = fc.uniqueArray(change, { selector: ({ time }) => time, maxLength: 40 });
-  fc.assert(
-    fc.property(script, (changes) => {
-      const plan = changes.map(({ time, timer, wait }): [number, ReplicaScript] => [
-        time,
-        (_state, _input, out) => {
-          if (wait === null) out.cancelTimer(timer);
-          else out.setTimer(timer, wait, wait);
-        },
-      ]);
-      const fired: string[] = [];
-      const act: ReplicaScript = (state, input, out) => {
-        if (input.kind === 'timeout' && !input.timer.startsWith('at/')) {
-          fired.push(`${input.now} ${input.timer}`);
-        } else at(Object.fromEntries(plan))(state, input, out);
-      };
-      startKernel({ sites: 1, acts: [act] }).kernel.runUntil(2000);
-      // Reference model. Scripts that change a timer exactly at its deadline are ambiguous and skipped.
-      const expected: string[] = [];
-      let ambiguous = false;
-      for (const timer of ['election', 'beat', 'once/1']) {
-        let deadline = Infinity;
-        for (const { time, wait } of changes
-          .filter((each) => each.timer === timer)
-          .toSorted((a, b) => a.time - b.time)) {
-          ambiguous ||= deadline === time;
-          if (deadline < time) expected.push(`${deadline} ${timer}`);
-          deadline = wait === null ? Infinity : time + wait;
-        }
-        if (deadline < Infinity) expected.push(`${deadline} ${timer}`);
+  forAll(300, script, (changes) => {
+    const plan = changes.map(({ time, timer, wait }): [number, ReplicaScript] => [
+      time,
+      (_state, _input, out) => {
+        if (wait === null) out.cancelTimer(timer);
+        else out.setTimer(timer, wait, wait);
+      },
+    ]);
+    const fired: string[] = [];
+    const act: ReplicaScript = (state, input, out) => {
+      if (input.kind === 'timeout' && !input.timer.startsWith('at/')) {
+        fired.push(`${input.now} ${input.timer}`);
+      } else at(Object.fromEntries(plan))(state, input, out);
+    };
+    startKernel({ sites: 1, acts: [act] }).kernel.runUntil(2000);
+    // Reference model. Scripts that change a timer exactly at its deadline are ambiguous and skipped.
+    const expected: string[] = [];
+    let ambiguous = false;
+    for (const timer of ['election', 'beat', 'once/1']) {
+      let deadline = Infinity;
+      for (const { time, wait } of changes
+        .filter((each) => each.timer === timer)
+        .toSorted((a, b) => a.time - b.time)) {
+        ambiguous ||= deadline === time;
+        if (deadline < time) expected.push(`${deadline} ${timer}`);
+        deadline = wait === null ? Infinity : time + wait;
       }
-      fc.pre(!ambiguous);
-      expect(fired.toSorted()).toEqual(expected.toSorted());
-    }),
-    { numRuns: 300 },
-  );
+      if (deadline < Infinity) expected.push(`${deadline} ${timer}`);
+    }
+    fc.pre(!ambiguous);
+    expect(fired.toSorted()).toEqual(expected.toSorted());
+  });
 });
 
 test('postponing a timer adds no event to the queue', () => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { isolationOf } from '../../src/engine/checker/serial/judge.ts';
 import { Lists } from '../../src/engine/checker/serial/list-append.ts';
 import type { MicroOperation, RecordedTransaction } from '../../src/engine/checker/steps.ts';
+import { forAll } from '../for-all.ts';
 
 const judge = (transactions: readonly RecordedTransaction[]) =>
   isolationOf(transactions, new Lists(transactions, {}));
@@ -78,12 +79,9 @@ function execute(all: readonly Plan[]): RecordedTransaction[] {
 }
 
 test('reports no anomaly in a strictly serializable history', () => {
-  fc.assert(
-    fc.property(plans, (all) => {
-      expect(judge(execute(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
-    }),
-    { numRuns: 500 },
-  );
+  forAll(500, plans, (all) => {
+    expect(judge(execute(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
+  });
 });
 
 /** True if some serial order that respects `isFirst` explains the reads. */
@@ -117,42 +115,40 @@ function hasOrder(
 
 test('agrees with brute force on the strongest serializability level', () => {
   const counts = new Map<string, number>();
-  fc.assert(
-    fc.property(
-      plans.filter(({ length }) => length <= 6),
-      fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 }),
-      (plan, changes) => {
-        const all = execute(plan);
-        // Corrupt some reads plausibly: substitute another read's list, or a prefix of it.
-        for (const [which, what, how] of changes) {
-          const reads = all.flatMap(({ steps }) => steps.filter(({ f }) => f === 'r'));
-          const read = reads[which % Math.max(1, reads.length)] as { value: unknown } | undefined;
-          const other = reads[what % Math.max(1, reads.length)]!;
-          if (!read) return;
-          const list = other.value as unknown[];
-          read.value = how % 3 === 0 ? other.value : list.slice(0, how % (list.length + 1));
-        }
-        const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
-        const bySession = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
-          a.process === b.process && inTime(a, b);
-        const { holds, anomalies } = judge(all);
-        const strongest = hasOrder(all, inTime)
-          ? 'strict-serializable'
-          : hasOrder(all, bySession)
-            ? 'strong-session-serializable'
-            : hasOrder(all, () => false)
-              ? 'serializable'
-              : 'less';
-        const levels = ['strict-serializable', 'strong-session-serializable', 'serializable'];
-        const name = levels.includes(holds ?? '') ? holds : 'less';
-        counts.set(strongest, (counts.get(strongest) ?? 0) + 1);
-        expect([name, anomalies.length > 0]).toEqual([
-          strongest,
-          strongest !== 'strict-serializable',
-        ]);
-      },
-    ),
-    { numRuns: 3000 },
+  forAll(
+    3000,
+    plans.filter(({ length }) => length <= 6),
+    fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 }),
+    (plan, changes) => {
+      const all = execute(plan);
+      // Corrupt some reads plausibly: substitute another read's list, or a prefix of it.
+      for (const [which, what, how] of changes) {
+        const reads = all.flatMap(({ steps }) => steps.filter(({ f }) => f === 'r'));
+        const read = reads[which % Math.max(1, reads.length)] as { value: unknown } | undefined;
+        const other = reads[what % Math.max(1, reads.length)]!;
+        if (!read) return;
+        const list = other.value as unknown[];
+        read.value = how % 3 === 0 ? other.value : list.slice(0, how % (list.length + 1));
+      }
+      const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
+      const bySession = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
+        a.process === b.process && inTime(a, b);
+      const { holds, anomalies } = judge(all);
+      const strongest = hasOrder(all, inTime)
+        ? 'strict-serializable'
+        : hasOrder(all, bySession)
+          ? 'strong-session-serializable'
+          : hasOrder(all, () => false)
+            ? 'serializable'
+            : 'less';
+      const levels = ['strict-serializable', 'strong-session-serializable', 'serializable'];
+      const name = levels.includes(holds ?? '') ? holds : 'less';
+      counts.set(strongest, (counts.get(strongest) ?? 0) + 1);
+      expect([name, anomalies.length > 0]).toEqual([
+        strongest,
+        strongest !== 'strict-serializable',
+      ]);
+    },
   );
   expect(counts.size).toBe(4);
 });
@@ -285,30 +281,27 @@ const ALSO: Readonly<Record<string, readonly string[]>> = {
 };
 
 test.each(PLANTED)('detects and names %s injected into a valid history', (name, holds, anomaly) => {
-  fc.assert(
-    fc.property(plans, (all) => {
-      const before = execute(all);
-      const from = 1 + Math.max(...before.map(({ call }) => call + 100));
-      const planted = anomaly.map((steps, i): RecordedTransaction => {
-        return {
-          at: before.length + i,
-          process: `planted ${i}`,
-          type: 'ok',
-          steps: steps.map(([f, key, value]) => ({ f, key, value })),
-          call: from + i,
-          end: from + 100 + i,
-        };
-      });
-      const found = judge([...before, ...planted]);
-      expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
-        [name, ...(ALSO[name] ?? [])],
-        holds,
-      ]);
-      const members = found.anomalies[0]!.operations;
-      expect(members.every((at) => at >= before.length)).toBe(true);
-    }),
-    { numRuns: 50 },
-  );
+  forAll(50, plans, (all) => {
+    const before = execute(all);
+    const from = 1 + Math.max(...before.map(({ call }) => call + 100));
+    const planted = anomaly.map((steps, i): RecordedTransaction => {
+      return {
+        at: before.length + i,
+        process: `planted ${i}`,
+        type: 'ok',
+        steps: steps.map(([f, key, value]) => ({ f, key, value })),
+        call: from + i,
+        end: from + 100 + i,
+      };
+    });
+    const found = judge([...before, ...planted]);
+    expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
+      [name, ...(ALSO[name] ?? [])],
+      holds,
+    ]);
+    const members = found.anomalies[0]!.operations;
+    expect(members.every((at) => at >= before.length)).toBe(true);
+  });
 });
 
 test('anomalies that need real-time or process order get the suffix -realtime or -process', () => {

@@ -11,6 +11,7 @@ import { createSimulation, judgeLinearizable } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import { runHistories } from '../../src/history-io/run-histories.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 1000 : 50;
 
@@ -68,23 +69,20 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   'the online and offline checkers flag the same first violation under %s',
   (mode) => {
     let violated = 0;
-    fc.assert(
-      fc.property(runs, ({ until, seed, faults }) => {
-        const interventions = faults.flat().sort((a, b) => a.at - b.at);
-        const simulation = begin(mode, seed, interventions);
-        simulation.runUntil(until);
-        const history = runHistories(simulation)[0]!;
-        const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
-        expect(firstBad).toBe(foundLive(simulation));
-        expect(verdict).toBe(firstBad === null ? 'ok' : 'violated');
-        if (firstBad === null) return;
-        violated++;
-        const upTo = (end: number): string =>
-          judgeLinearizable({ ...history, events: history.events.slice(0, end) }).verdict;
-        expect([upTo(firstBad), upTo(firstBad + 1)]).toEqual(['ok', 'violated']);
-      }),
-      { numRuns: RUNS },
-    );
+    forAll(RUNS, runs, ({ until, seed, faults }) => {
+      const interventions = faults.flat().sort((a, b) => a.at - b.at);
+      const simulation = begin(mode, seed, interventions);
+      simulation.runUntil(until);
+      const history = runHistories(simulation)[0]!;
+      const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
+      expect(firstBad).toBe(foundLive(simulation));
+      expect(verdict).toBe(firstBad === null ? 'ok' : 'violated');
+      if (firstBad === null) return;
+      violated++;
+      const upTo = (end: number): string =>
+        judgeLinearizable({ ...history, events: history.events.slice(0, end) }).verdict;
+      expect([upTo(firstBad), upTo(firstBad + 1)]).toEqual(['ok', 'violated']);
+    });
     // Raft is linearizable; the other modes must produce violations, or the test is vacuous.
     if (mode === 'cp') expect(violated).toBe(0);
     else expect(violated).toBeGreaterThan(RUNS / 20);

@@ -6,6 +6,7 @@ import { MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 400 : 5;
 
@@ -59,18 +60,14 @@ const dynamoRuns = fc
 
 test('without clock skew or an injected bug, no violation is attributed to either', () => {
   let violations = 0;
-  fc.assert(
-    fc.property(dynamoRuns, (run) => {
-      const simulation = createSimulation(run);
-      simulation.runUntil(30 * SECOND);
-      const measures = simulation.measures();
-      violations += measures.violations.length;
-      for (const { cause } of measures.violations)
-        expect(['skew', 'bug']).not.toContain(cause.kind);
-      for (const { cause } of measures.lostWrites) expect(cause).not.toBe('skew');
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, dynamoRuns, (run) => {
+    const simulation = createSimulation(run);
+    simulation.runUntil(30 * SECOND);
+    const measures = simulation.measures();
+    violations += measures.violations.length;
+    for (const { cause } of measures.violations) expect(['skew', 'bug']).not.toContain(cause.kind);
+    for (const { cause } of measures.lostWrites) expect(cause).not.toBe('skew');
+  });
   // Guard against a vacuous test: weak modes under a partition must produce violations.
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
@@ -13,30 +13,26 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Mode } from '../../src/engine/scenario/types.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { forAll } from '../for-all.ts';
 
 test('incremental quantiles match a sorted array, also in an independent clone', () => {
   const numbers = fc.array(fc.nat(5000), { maxLength: 1500, size: 'max' });
-  fc.assert(
-    fc.property(numbers, numbers, (first, second) => {
-      const list = new ExactQuantiles();
-      for (const number of first) list.add(number);
-      const copy = list.clone();
-      for (const number of second) copy.add(number);
-      for (const [each, all] of [
-        [list, first],
-        [copy, [...first, ...second]],
-      ] as const) {
-        const sorted = all.toSorted((a, b) => a - b);
-        expect(each.length).toBe(sorted.length);
-        for (const share of [0.01, 0.5, 0.9, 0.99, 1]) {
-          expect(each.quantile(share)).toBe(nearestRankQuantile(sorted, share));
-        }
+  forAll(50, numbers, numbers, (first, second) => {
+    const list = new ExactQuantiles();
+    for (const number of first) list.add(number);
+    const copy = list.clone();
+    for (const number of second) copy.add(number);
+    for (const [each, all] of [
+      [list, first],
+      [copy, [...first, ...second]],
+    ] as const) {
+      const sorted = all.toSorted((a, b) => a - b);
+      expect(each.length).toBe(sorted.length);
+      for (const share of [0.01, 0.5, 0.9, 0.99, 1]) {
+        expect(each.quantile(share)).toBe(nearestRankQuantile(sorted, share));
       }
-    }),
-    { numRuns: 50 },
-  );
+    }
+  });
 });
 
 /** Records which requests reach a replica and a majority, for the formal availability definitions. */
@@ -242,24 +238,21 @@ test.each(['cp', 'ap'] as const)(
 
 test('samples stay bounded in number and evenly spaced, also in an independent clone', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
-  fc.assert(
-    fc.property(fc.nat(3000), fc.nat(300), (first, more) => {
-      const sampler = new Sampler();
-      for (let n = 1; n <= first; n++) sampler.take({ ...counters, sent: sampler.nextAt });
-      const before = sampler.samples;
-      const copy = sampler.clone();
-      for (let n = 1; n <= more; n++) copy.take({ ...counters, sent: copy.nextAt });
-      expect(sampler.samples).toEqual(before);
-      for (const { every, list } of [before, copy.samples]) {
-        expect(list.length).toBeLessThanOrEqual(SAMPLES_MAX);
-        list.forEach(({ at, sent }, index) => {
-          expect(at).toBe((index + 1) * every);
-          expect(sent).toBe(at);
-        });
-      }
-    }),
-    { numRuns: 60 },
-  );
+  forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
+    const sampler = new Sampler();
+    for (let n = 1; n <= first; n++) sampler.take({ ...counters, sent: sampler.nextAt });
+    const before = sampler.samples;
+    const copy = sampler.clone();
+    for (let n = 1; n <= more; n++) copy.take({ ...counters, sent: copy.nextAt });
+    expect(sampler.samples).toEqual(before);
+    for (const { every, list } of [before, copy.samples]) {
+      expect(list.length).toBeLessThanOrEqual(SAMPLES_MAX);
+      list.forEach(({ at, sent }, index) => {
+        expect(at).toBe((index + 1) * every);
+        expect(sent).toBe(at);
+      });
+    }
+  });
 });
 
 test('the first session guarantee violation is retained as evidence', () => {

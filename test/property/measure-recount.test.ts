@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
@@ -7,9 +7,7 @@ import { AvailabilityMeter, overall, worstPlace } from '../../src/engine/measure
 import { latencies, nearestRankQuantile } from '../../src/engine/measure/latency.ts';
 import { historyOf, recordsFrom } from './history-records.ts';
 import { MeasureHarness } from './measure-harness.ts';
-
-// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
-vi.setConfig({ testTimeout: 60_000 });
+import { forAll } from '../for-all.ts';
 
 const numbers = fc.array(fc.nat(1_000_000), { maxLength: 400, size: 'max' });
 
@@ -20,57 +18,53 @@ function recount(records: readonly OperationRecord[], place: number) {
 }
 
 test('outcome counts and availability match a recount of the history', () => {
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const history = historyOf(ns);
-      const meter = new AvailabilityMeter();
-      for (const event of eventsOf(history.records)) {
-        if (event.type === 'invoke') meter.invoked(event.operation, true);
-        else meter.finished(history.operation(event.operation)!);
-      }
-      const { records } = history;
-      const { operations, byPlace } = meter.measures(3);
-      const count = (outcome: string | null) =>
-        records.filter((record) => record.outcome === outcome).length;
-      expect(operations).toEqual({
-        invoked: records.length,
-        ok: count('ok'),
-        declined: count('declined'),
-        failed: count('failed'),
-        unknown: count('unknown') + count(null),
-      });
-      expect(byPlace).toEqual([0, 1, 2].map((place) => recount(records, place)));
-      const shares = byPlace.filter((c) => c.closed > 0).map((c) => c.answered / c.closed);
-      expect(worstPlace(byPlace)?.share ?? null).toBe(shares.length ? Math.min(...shares) : null);
-      const all = records.filter(({ outcome }) => outcome !== null);
-      const yes = all.filter(({ outcome }) => outcome === 'ok' || outcome === 'declined').length;
-      expect(overall(byPlace)).toBe(all.length === 0 ? null : yes / all.length);
-    }),
-  );
+  forAll(numbers, (ns) => {
+    const history = historyOf(ns);
+    const meter = new AvailabilityMeter();
+    for (const event of eventsOf(history.records)) {
+      if (event.type === 'invoke') meter.invoked(event.operation, true);
+      else meter.finished(history.operation(event.operation)!);
+    }
+    const { records } = history;
+    const { operations, byPlace } = meter.measures(3);
+    const count = (outcome: string | null) =>
+      records.filter((record) => record.outcome === outcome).length;
+    expect(operations).toEqual({
+      invoked: records.length,
+      ok: count('ok'),
+      declined: count('declined'),
+      failed: count('failed'),
+      unknown: count('unknown') + count(null),
+    });
+    expect(byPlace).toEqual([0, 1, 2].map((place) => recount(records, place)));
+    const shares = byPlace.filter((c) => c.closed > 0).map((c) => c.answered / c.closed);
+    expect(worstPlace(byPlace)?.share ?? null).toBe(shares.length ? Math.min(...shares) : null);
+    const all = records.filter(({ outcome }) => outcome !== null);
+    const yes = all.filter(({ outcome }) => outcome === 'ok' || outcome === 'declined').length;
+    expect(overall(byPlace)).toBe(all.length === 0 ? null : yes / all.length);
+  });
 });
 
 test('latencies cover only ok operations, and quantiles split them correctly', () => {
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const records = recordsFrom(ns);
-      const { read, write } = latencies(records);
-      const ok = records.filter(({ outcome }) => outcome === 'ok');
-      expect(read.length + write.length).toBe(ok.length);
-      for (const values of [read, write]) {
-        expect(values).toEqual(values.toSorted((a, b) => a - b));
-        for (const share of [0.5, 0.99]) {
-          const value = nearestRankQuantile(values, share);
-          if (values.length === 0) expect(value).toBeNull();
-          else {
-            const below = values.filter((v) => v <= value!).length;
-            const under = values.filter((v) => v < value!).length;
-            expect(below / values.length).toBeGreaterThanOrEqual(share);
-            expect(under / values.length).toBeLessThan(share);
-          }
+  forAll(numbers, (ns) => {
+    const records = recordsFrom(ns);
+    const { read, write } = latencies(records);
+    const ok = records.filter(({ outcome }) => outcome === 'ok');
+    expect(read.length + write.length).toBe(ok.length);
+    for (const values of [read, write]) {
+      expect(values).toEqual(values.toSorted((a, b) => a - b));
+      for (const share of [0.5, 0.99]) {
+        const value = nearestRankQuantile(values, share);
+        if (values.length === 0) expect(value).toBeNull();
+        else {
+          const below = values.filter((v) => v <= value!).length;
+          const under = values.filter((v) => v < value!).length;
+          expect(below / values.length).toBeGreaterThanOrEqual(share);
+          expect(under / values.length).toBeLessThan(share);
         }
       }
-    }),
-  );
+    }
+  });
 });
 
 test('quantiles use the nearest-rank method', () => {
@@ -108,21 +102,18 @@ function expected(harness: MeasureHarness) {
 
 test('verdict, violations and freshness match a recount of the history', () => {
   let violated = 0;
-  fc.assert(
-    fc.property(fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
-      const harness = new MeasureHarness();
-      play(harness, ns);
-      const measures = harness.measures();
-      const recounted = expected(harness);
-      violated += recounted.violations.length;
-      expect(measures.verdict).toBe(recounted.verdict);
-      expect(measures.violations.length).toBe(recounted.violations.length);
-      expect(measures.violations).toMatchObject(recounted.violations);
-      expect(measures.staleReads).toBe(recounted.stale);
-      expect(measures.freshness.reads - measures.freshness.fresh).toBe(recounted.stale);
-    }),
-    { numRuns: 200 },
-  );
+  forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
+    const harness = new MeasureHarness();
+    play(harness, ns);
+    const measures = harness.measures();
+    const recounted = expected(harness);
+    violated += recounted.violations.length;
+    expect(measures.verdict).toBe(recounted.verdict);
+    expect(measures.violations.length).toBe(recounted.violations.length);
+    expect(measures.violations).toMatchObject(recounted.violations);
+    expect(measures.staleReads).toBe(recounted.stale);
+    expect(measures.freshness.reads - measures.freshness.fresh).toBe(recounted.stale);
+  });
   expect(violated).toBeGreaterThan(100);
 });
 
@@ -162,24 +153,21 @@ test('total, sticky and majority availability each count only their qualifying r
 
 test('a cloned measurer and its original evolve independently', () => {
   const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
-  fc.assert(
-    fc.property(actions, actions, actions, (before, after, elsewhere) => {
-      const straight = new MeasureHarness();
-      play(straight, [...before, ...after]);
-      const harness = new MeasureHarness();
-      play(harness, before);
-      const branch = harness.clone();
-      const frozen = harness.measures();
-      play(branch, elsewhere);
-      expect(harness.measures()).toEqual(frozen);
-      play(harness, after);
-      expect(harness.measures()).toEqual(straight.measures());
-      const other = new MeasureHarness();
-      play(other, [...before, ...elsewhere]);
-      expect(branch.measures()).toEqual(other.measures());
-    }),
-    { numRuns: 100 },
-  );
+  forAll(100, actions, actions, actions, (before, after, elsewhere) => {
+    const straight = new MeasureHarness();
+    play(straight, [...before, ...after]);
+    const harness = new MeasureHarness();
+    play(harness, before);
+    const branch = harness.clone();
+    const frozen = harness.measures();
+    play(branch, elsewhere);
+    expect(harness.measures()).toEqual(frozen);
+    play(harness, after);
+    expect(harness.measures()).toEqual(straight.measures());
+    const other = new MeasureHarness();
+    play(other, [...before, ...elsewhere]);
+    expect(branch.measures()).toEqual(other.measures());
+  });
 });
 
 test('an empty history has the verdict ok and no availability', () => {

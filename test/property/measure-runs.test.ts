@@ -8,6 +8,7 @@ import { completionEvent, eventsOf } from '../../src/engine/history/recorder.ts'
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
+import { forAll } from '../for-all.ts';
 
 const base = (mode: NonNullable<Run['mode']>, seed: number): Run => ({
   scenario: 'mumbai-island-cut',
@@ -92,55 +93,49 @@ function recount(simulation: Simulation) {
 }
 
 test('metrics match a recount of the history under random faults', () => {
-  fc.assert(
-    fc.property(runs, (shape) => {
-      const simulation = begin(shape);
-      simulation.runUntil(9 * SECOND);
-      const measures = simulation.measures();
-      const { violations, ...rest } = recount(simulation);
-      expect(measures).toMatchObject(rest);
-      expect(measures.violations.length).toBe(violations.length);
-      expect(measures.violations).toMatchObject(violations);
-      const { total, sticky, majority } = measures.formal;
-      expect(sticky.closed).toBeLessThanOrEqual(measures.operations.invoked);
-      expect(majority.closed).toBeLessThanOrEqual(total.closed);
-      if (shape.mode === 'cp') {
-        expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
-      }
-      // This scenario has no clock skew.
-      expect(measures.violations.filter(({ cause }) => cause.kind === 'skew')).toEqual([]);
-      expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
-      for (const { cause } of measures.violations) {
-        if (cause.kind !== 'cut') continue;
-        // The cause names the link that dropped a message, or the cut links between two replicas.
-        const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
-        expect(named.length).toBeGreaterThan(0);
-        for (const fibre of named) expect(fibres[fibre]).toBeDefined();
-      }
-    }),
-    { numRuns: 30 },
-  );
-}, 120_000);
+  forAll(30, runs, (shape) => {
+    const simulation = begin(shape);
+    simulation.runUntil(9 * SECOND);
+    const measures = simulation.measures();
+    const { violations, ...rest } = recount(simulation);
+    expect(measures).toMatchObject(rest);
+    expect(measures.violations.length).toBe(violations.length);
+    expect(measures.violations).toMatchObject(violations);
+    const { total, sticky, majority } = measures.formal;
+    expect(sticky.closed).toBeLessThanOrEqual(measures.operations.invoked);
+    expect(majority.closed).toBeLessThanOrEqual(total.closed);
+    if (shape.mode === 'cp') {
+      expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
+    }
+    // This scenario has no clock skew.
+    expect(measures.violations.filter(({ cause }) => cause.kind === 'skew')).toEqual([]);
+    expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
+    for (const { cause } of measures.violations) {
+      if (cause.kind !== 'cut') continue;
+      // The cause names the link that dropped a message, or the cut links between two replicas.
+      const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
+      expect(named.length).toBeGreaterThan(0);
+      for (const fibre of named) expect(fibres[fibre]).toBeDefined();
+    }
+  });
+});
 
 test('reading the metrics mid-run or continuing from a clone does not change the results', () => {
-  fc.assert(
-    fc.property(runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
-      const straight = begin(shape);
-      straight.runUntil(9 * SECOND);
-      const halting = begin(shape);
-      halting.runUntil(at);
-      halting.measures();
-      const clone = halting.clone();
-      halting.runUntil(9 * SECOND);
-      expect(clone.now).toBe(at);
-      clone.runUntil(9 * SECOND);
-      expect(halting.measures()).toEqual(straight.measures());
-      expect(clone.measures()).toEqual(straight.measures());
-      expect(clone.history).toEqual(straight.history);
-    }),
-    { numRuns: 10 },
-  );
-}, 120_000);
+  forAll(10, runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
+    const straight = begin(shape);
+    straight.runUntil(9 * SECOND);
+    const halting = begin(shape);
+    halting.runUntil(at);
+    halting.measures();
+    const clone = halting.clone();
+    halting.runUntil(9 * SECOND);
+    expect(clone.now).toBe(at);
+    clone.runUntil(9 * SECOND);
+    expect(halting.measures()).toEqual(straight.measures());
+    expect(clone.measures()).toEqual(straight.measures());
+    expect(clone.history).toEqual(straight.history);
+  });
+});
 
 /**
  * Returns the ancestors of `version`: the version that each update read and, with `sessions`, the versions that

@@ -4,27 +4,25 @@ import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { INITIAL, LinearizabilityChecker } from '../../src/engine/index.ts';
 import { readerOf } from '../../src/engine/measure/violation-subject.ts';
 import { historyOf } from './history-records.ts';
+import { forAll } from '../for-all.ts';
 
 test('a violation names a reader and a write that the reader really missed', () => {
   const counts = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const history = historyOf(ns);
-      const checker = new LinearizabilityChecker();
-      for (const event of eventsOf(history.records)) {
-        const violation = checker.push(event);
-        if (!violation || violation.kind === 'thin-air') continue;
-        counts[violation.kind]++;
-        const { reader, missed } = readerOf(violation, history, () => undefined);
-        expect(reader?.seen).toBeDefined();
-        expect(missed).toBeDefined();
-        expect(reader!.seen!.id).not.toBe(missed);
-        if (missed === INITIAL) continue;
-        expect(history.operation(missed!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
-      }
-    }),
-    { numRuns: 1000 },
-  );
+  forAll(1000, numbers, (ns) => {
+    const history = historyOf(ns);
+    const checker = new LinearizabilityChecker();
+    for (const event of eventsOf(history.records)) {
+      const violation = checker.push(event);
+      if (!violation || violation.kind === 'thin-air') continue;
+      counts[violation.kind]++;
+      const { reader, missed } = readerOf(violation, history, () => undefined);
+      expect(reader?.seen).toBeDefined();
+      expect(missed).toBeDefined();
+      expect(reader!.seen!.id).not.toBe(missed);
+      if (missed === INITIAL) continue;
+      expect(history.operation(missed!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
+    }
+  });
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(10);
 });

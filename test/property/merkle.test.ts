@@ -10,6 +10,7 @@ import {
   rootOf,
 } from '../../src/engine/causality/merkle.ts';
 import type { MerkleEntry } from '../../src/engine/causality/merkle.ts';
+import { forAll } from '../for-all.ts';
 
 const entries: fc.Arbitrary<MerkleEntry[]> = fc.uniqueArray(
   fc.record({
@@ -48,19 +49,15 @@ function differentLeaves(a: readonly MerkleEntry[], b: readonly MerkleEntry[]): 
 }
 
 test('a Merkle exchange finds exactly the leaves that differ', () => {
-  fc.assert(
-    fc.property(entries, entries, (a, b) => {
-      expect(exchange(a, b).leaves).toEqual(differentLeaves(a, b));
-    }),
-  );
+  forAll(entries, entries, (a, b) => {
+    expect(exchange(a, b).leaves).toEqual(differentLeaves(a, b));
+  });
 });
 
 test('§4.7 replicas that agree exchange one hash', () => {
-  fc.assert(
-    fc.property(entries, (same) => {
-      expect(exchange(same, [...same].reverse())).toEqual({ leaves: [], sent: 1 });
-    }),
-  );
+  forAll(entries, (same) => {
+    expect(exchange(same, [...same].reverse())).toEqual({ leaves: [], sent: 1 });
+  });
 });
 
 test('§4.7 one key that differs is found without walking the other branches', () => {

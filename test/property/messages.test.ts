@@ -15,6 +15,7 @@ import type { Language } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { isOnlyTerms } from './field-terms.ts';
+import { forAll } from '../for-all.ts';
 
 const MICROS = 4_200_000;
 
@@ -307,13 +308,11 @@ describe('message formatting', () => {
   });
 
   it('groups any amount without changing its digits', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 0, max: 1e12 }), (amount) => {
-        const text = count(amount);
-        expect(Number(text.replaceAll(',', ''))).toBe(amount);
-        expect(text).toMatch(/^\d{1,2}(,\d{2})*(,\d{3})$|^\d{1,3}$/);
-      }),
-    );
+    forAll(fc.integer({ min: 0, max: 1e12 }), (amount) => {
+      const text = count(amount);
+      expect(Number(text.replaceAll(',', ''))).toBe(amount);
+      expect(text).toMatch(/^\d{1,2}(,\d{2})*(,\d{3})$|^\d{1,3}$/);
+    });
   });
 
   it('joins a number and its unit with a non-breaking space', () => {

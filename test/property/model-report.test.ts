@@ -13,6 +13,7 @@ import { WEAK_MODELS, WeakModels } from '../../src/engine/checker/weak/models.ts
 import { transactionsOfRecords } from '../../src/engine/checker/weak/of-records.ts';
 import { litmus } from './litmus.ts';
 import { storeHistory } from './weak-histories.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 30_000 : 1500;
 const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
@@ -55,32 +56,29 @@ describe('consistency model lattice', () => {
 
 test('on random histories, satisfying a model implies satisfying all weaker ones', () => {
   const apart = new Set<string>();
-  fc.assert(
-    fc.property(numbers, fc.nat(2), (drawn, lies) => {
-      const records = storeHistory(drawn, { lies: lies * 5 });
-      const { rungs } = modelReportOf(records, { bounds: { k: 0, t: 0 } });
-      const verdicts = Object.fromEntries(
-        CONSISTENCY_MODELS.map((model) => [model, rungs[model].verdict]),
-      ) as Record<ConsistencyModel, Verdict>;
-      expect(isConsistent(verdicts)).toBe(true);
-      for (const { verdict, proof } of Object.values(rungs)) {
-        expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
-      }
-      // The report infers weaker models from stronger ones, so recheck each independently.
-      const models = new WeakModels(transactionsOfRecords(records));
-      for (const model of WEAK_MODELS) {
-        expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
-      }
-      for (const model of CONSISTENCY_MODELS) {
-        for (const weaker of WEAKER[model]) {
-          if (verdicts[model] === 'violated' && verdicts[weaker] === 'ok') {
-            apart.add(`${model} > ${weaker}`);
-          }
+  forAll(RUNS, numbers, fc.nat(2), (drawn, lies) => {
+    const records = storeHistory(drawn, { lies: lies * 5 });
+    const { rungs } = modelReportOf(records, { bounds: { k: 0, t: 0 } });
+    const verdicts = Object.fromEntries(
+      CONSISTENCY_MODELS.map((model) => [model, rungs[model].verdict]),
+    ) as Record<ConsistencyModel, Verdict>;
+    expect(isConsistent(verdicts)).toBe(true);
+    for (const { verdict, proof } of Object.values(rungs)) {
+      expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
+    }
+    // The report infers weaker models from stronger ones, so recheck each independently.
+    const models = new WeakModels(transactionsOfRecords(records));
+    for (const model of WEAK_MODELS) {
+      expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
+    }
+    for (const model of CONSISTENCY_MODELS) {
+      for (const weaker of WEAKER[model]) {
+        if (verdicts[model] === 'violated' && verdicts[weaker] === 'ok') {
+          apart.add(`${model} > ${weaker}`);
         }
       }
-    }),
-    { numRuns: RUNS },
-  );
+    }
+  });
   // Expect only some pairs of models to be told apart: the rarest takes about 10,000 histories.
   // test/pinned/ladder.ts has an example of each.
   expect(apart.size).toBeGreaterThan(10);

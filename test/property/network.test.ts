@@ -4,6 +4,7 @@ import type { Flight } from '../../src/engine/kernel/ports.ts';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
 import { crash, cut, heal, idle, startKernel, sender } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
+import { forAll } from '../for-all.ts';
 
 function fates(setup: KernelSetup): Record<string, string> {
   const { kernel, watcher } = startKernel(setup);
@@ -339,19 +340,16 @@ test('under random cuts and heals, each message’s outcome matches the referenc
     fc.integer({ min: 1, max: 5000 }).map((x) => 2 * x),
     { minLength: 1, maxLength: 20 },
   );
-  fc.assert(
-    fc.property(sends, fibreCuts(0), fibreCuts(1), (instants, first, second) => {
-      const cuts = [...first, ...second];
-      const interventions = cuts.flatMap(({ fibre, from, until, where }) => [
-        cut(from, fibre, where),
-        heal(until, fibre),
-      ]);
-      const setup = { ...line(instants, interventions), detectionDelay: 60_000_000 };
-      const expected = instants.map((at) => [`m${at}`, expectedFate(at, cuts)]);
-      expect(fates(setup)).toEqual(Object.fromEntries(expected));
-    }),
-    { numRuns: 300 },
-  );
+  forAll(300, sends, fibreCuts(0), fibreCuts(1), (instants, first, second) => {
+    const cuts = [...first, ...second];
+    const interventions = cuts.flatMap(({ fibre, from, until, where }) => [
+      cut(from, fibre, where),
+      heal(until, fibre),
+    ]);
+    const setup = { ...line(instants, interventions), detectionDelay: 60_000_000 };
+    const expected = instants.map((at) => [`m${at}`, expectedFate(at, cuts)]);
+    expect(fates(setup)).toEqual(Object.fromEntries(expected));
+  });
 });
 
 test('on random networks with random cuts, every message is delivered or dropped on a contiguous route', () => {
@@ -366,49 +364,41 @@ test('on random networks with random cuts, every message is delivered or dropped
     ),
     delay: fc.nat(10_000),
   });
-  fc.assert(
-    fc.property(cases, ({ extra, ring, changes, delay }) => {
-      const fibres: [number, number, number, number][] = [
-        ...ring.map((micros, i): [number, number, number, number] => [
-          i,
-          (i + 1) % 5,
-          micros,
-          0.05,
-        ]),
-        ...extra
-          .filter(([a, b]) => a !== b)
-          .map(([a, b, micros]): [number, number, number, number] => [a, b, micros, 0]),
-      ];
-      const instants = Array.from({ length: 20 }, (_, i) => 1 + i * 3000);
-      const acts = [1, 2, 3, 4, 0].map((next) => sender(next === 0 ? 2 : next, ...instants));
-      const interventions = changes.map(([at, fibre, down, where]) =>
-        down ? cut(at, fibre % fibres.length, where) : heal(at, fibre % fibres.length),
-      );
-      const { kernel, watcher } = startKernel({
-        sites: 5,
-        fibres,
-        detectionDelay: delay,
-        acts,
-        interventions,
-      });
-      kernel.runUntil(10_000_000);
-      const { sent, delivered, lost } = kernel.messages;
-      expect([sent, delivered + lost, kernel.flights(0).length]).toEqual([100, 100, 0]);
-      for (const { route, sentAt, dueAt, death, to, from } of watcher.flights) {
-        let [site, time] = [from, sentAt];
-        for (const { fibre, forward, enter, exit } of route) {
-          const [a, b] = fibres[fibre]!;
-          expect([enter, site]).toEqual([time, forward ? a : b]);
-          [site, time] = [forward ? b : a, exit];
-        }
-        expect([time, site]).toEqual([dueAt, to]);
-        if (!death) continue;
-        const leg = route.find(({ fibre, enter, exit }) => {
-          return fibre === death.fibre && enter <= death.at && death.at <= exit;
-        });
-        expect(leg).toBeDefined();
+  forAll(200, cases, ({ extra, ring, changes, delay }) => {
+    const fibres: [number, number, number, number][] = [
+      ...ring.map((micros, i): [number, number, number, number] => [i, (i + 1) % 5, micros, 0.05]),
+      ...extra
+        .filter(([a, b]) => a !== b)
+        .map(([a, b, micros]): [number, number, number, number] => [a, b, micros, 0]),
+    ];
+    const instants = Array.from({ length: 20 }, (_, i) => 1 + i * 3000);
+    const acts = [1, 2, 3, 4, 0].map((next) => sender(next === 0 ? 2 : next, ...instants));
+    const interventions = changes.map(([at, fibre, down, where]) =>
+      down ? cut(at, fibre % fibres.length, where) : heal(at, fibre % fibres.length),
+    );
+    const { kernel, watcher } = startKernel({
+      sites: 5,
+      fibres,
+      detectionDelay: delay,
+      acts,
+      interventions,
+    });
+    kernel.runUntil(10_000_000);
+    const { sent, delivered, lost } = kernel.messages;
+    expect([sent, delivered + lost, kernel.flights(0).length]).toEqual([100, 100, 0]);
+    for (const { route, sentAt, dueAt, death, to, from } of watcher.flights) {
+      let [site, time] = [from, sentAt];
+      for (const { fibre, forward, enter, exit } of route) {
+        const [a, b] = fibres[fibre]!;
+        expect([enter, site]).toEqual([time, forward ? a : b]);
+        [site, time] = [forward ? b : a, exit];
       }
-    }),
-    { numRuns: 200 },
-  );
+      expect([time, site]).toEqual([dueAt, to]);
+      if (!death) continue;
+      const leg = route.find(({ fibre, enter, exit }) => {
+        return fibre === death.fibre && enter <= death.at && death.at <= exit;
+      });
+      expect(leg).toBeDefined();
+    }
+  });
 });

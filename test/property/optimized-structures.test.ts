@@ -14,6 +14,7 @@ import { timerOf } from '../../src/engine/protocol/dynamo/timer-name.ts';
 import type { Hint, DynamoVersion } from '../../src/engine/protocol/dynamo/types.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import { litmus } from './litmus.ts';
+import { forAll } from '../for-all.ts';
 
 const idOf = (clients: number, ordinals: number) =>
   fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => operationId(client, at));
@@ -21,50 +22,44 @@ const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 
 test('the per-operation table behaves like a Map, with independent clones', () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), id: idOf(20, 40) });
-  fc.assert(
-    fc.property(fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
-      const all = [{ kept: new ByOperation<number>(), model: new Map<number, number>() }];
-      commands.forEach(({ kind, on, id }, item) => {
-        const { kept: actual, model } = all[on % all.length]!;
-        if (kind === 'clone') return void all.push({ kept: actual.clone(), model: new Map(model) });
-        actual.set(id, item);
-        model.set(id, item);
-      });
-      const ids = commands.map(({ id }) => id);
-      for (const { kept: actual, model } of all) {
-        expect(ids.map((id) => actual.get(id))).toEqual(ids.map((id) => model.get(id)));
-        for (const client of new Set(ids.map(clientOf))) {
-          const own = [...model].filter(([id]) => clientOf(id) === client);
-          const inOrder = own.toSorted(([a], [b]) => a - b).map(([, item]) => item);
-          expect(actual.ofClient(client)).toEqual(inOrder);
-        }
+  forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
+    const all = [{ kept: new ByOperation<number>(), model: new Map<number, number>() }];
+    commands.forEach(({ kind, on, id }, item) => {
+      const { kept: actual, model } = all[on % all.length]!;
+      if (kind === 'clone') return void all.push({ kept: actual.clone(), model: new Map(model) });
+      actual.set(id, item);
+      model.set(id, item);
+    });
+    const ids = commands.map(({ id }) => id);
+    for (const { kept: actual, model } of all) {
+      expect(ids.map((id) => actual.get(id))).toEqual(ids.map((id) => model.get(id)));
+      for (const client of new Set(ids.map(clientOf))) {
+        const own = [...model].filter(([id]) => clientOf(id) === client);
+        const inOrder = own.toSorted(([a], [b]) => a - b).map(([, item]) => item);
+        expect(actual.ofClient(client)).toEqual(inOrder);
       }
-    }),
-    { numRuns: 50 },
-  );
+    }
+  });
 });
 
 test('the hint store holds one hint per owner and write, oldest first', () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), owner: fc.nat(1), id: idOf(1, 4) });
-  fc.assert(
-    fc.property(fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
-      const all = [{ hints: noHints(), model: [] as Hint[] }];
-      commands.forEach(({ kind, on, owner, id }, storedAt) => {
-        const one = all[on % all.length]!;
-        if (kind === 'clone') return void all.push({ ...one, hints: cloneHints(one.hints) });
-        const isIt = (hint: Hint): boolean => hint.owner === owner && hint.version.value.id === id;
-        const there = one.model.filter(isIt);
-        one.model = one.model.filter((hint) => !isIt(hint));
-        if (kind === 'drop') return expect(dropHints(one.hints, owner, [id])).toEqual(there);
-        const version = { key: 'x', value: { id, data: 1 }, vector: [], seen: null };
-        const hint: Hint = { owner, storedAt, version: { ...version, stamp: [storedAt, 0] } };
-        putHint(one.hints, hint);
-        one.model.push(hint);
-      });
-      for (const { hints, model } of all) expect(hints.list).toEqual(model);
-    }),
-    { numRuns: 50 },
-  );
+  forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
+    const all = [{ hints: noHints(), model: [] as Hint[] }];
+    commands.forEach(({ kind, on, owner, id }, storedAt) => {
+      const one = all[on % all.length]!;
+      if (kind === 'clone') return void all.push({ ...one, hints: cloneHints(one.hints) });
+      const isIt = (hint: Hint): boolean => hint.owner === owner && hint.version.value.id === id;
+      const there = one.model.filter(isIt);
+      one.model = one.model.filter((hint) => !isIt(hint));
+      if (kind === 'drop') return expect(dropHints(one.hints, owner, [id])).toEqual(there);
+      const version = { key: 'x', value: { id, data: 1 }, vector: [], seen: null };
+      const hint: Hint = { owner, storedAt, version: { ...version, stamp: [storedAt, 0] } };
+      putHint(one.hints, hint);
+      one.model.push(hint);
+    });
+    for (const { hints, model } of all) expect(hints.list).toEqual(model);
+  });
 });
 
 test.each([
@@ -108,25 +103,22 @@ test('operationAt returns an operation’s state as of an earlier event', () => 
 test('the dedupe table retains each client’s 16 highest ids, with the first version of each', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
-  fc.assert(
-    fc.property(fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
-      const all = [{ kept: new RecentWrites(), model: new Map<number, DynamoVersion>() }];
-      for (const { kind, on, id } of commands) {
-        const { kept: actual, model } = all[on % all.length]!;
-        const version = { value: { id } } as DynamoVersion;
-        if (kind === 'clone') all.push({ kept: actual.clone(), model: new Map(model) });
-        actual.add(version);
-        if (!model.has(id)) model.set(id, version);
+  forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
+    const all = [{ kept: new RecentWrites(), model: new Map<number, DynamoVersion>() }];
+    for (const { kind, on, id } of commands) {
+      const { kept: actual, model } = all[on % all.length]!;
+      const version = { value: { id } } as DynamoVersion;
+      if (kind === 'clone') all.push({ kept: actual.clone(), model: new Map(model) });
+      actual.add(version);
+      if (!model.has(id)) model.set(id, version);
+    }
+    for (const { kept: actual, model } of all) {
+      for (const { id } of commands) {
+        const later = [...model.keys()].filter((it) => it > id && clientOf(it) === clientOf(id));
+        expect(actual.of(id)).toBe(later.length < 16 ? model.get(id) : undefined);
       }
-      for (const { kept: actual, model } of all) {
-        for (const { id } of commands) {
-          const later = [...model.keys()].filter((it) => it > id && clientOf(it) === clientOf(id));
-          expect(actual.of(id)).toBe(later.length < 16 ? model.get(id) : undefined);
-        }
-      }
-    }),
-    { numRuns: 50 },
-  );
+    }
+  });
 });
 
 test('cached timer names match their operation id in any lookup order', () => {

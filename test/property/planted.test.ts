@@ -5,6 +5,7 @@ import { judgeRecord } from '../../src/history-io/check.ts';
 import type { JudgedRecord } from '../../src/history-io/check.ts';
 import { read } from '../history-io/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
+import { forAll } from '../for-all.ts';
 
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 200, size: 'max' });
 
@@ -26,46 +27,40 @@ const last = (f: string, asked: unknown, answered: unknown): RecordedEvent[] => 
 
 test('accepts a correct bank history and detects an injected wrong total', () => {
   let seen = 0;
-  fc.assert(
-    fc.property(numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
-      const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
-      const found = judged({ events });
-      // No read came early enough to infer the initial balances.
-      if (found.kind === 'broken') {
-        expect(found.problem.kind).toBe('no-beginning');
-        return;
-      }
-      expect(verdictsOf(found)).toEqual(['ok']);
-      // Without an earlier read, the injected one would define the initial balances.
-      if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
-      seen++;
-      const balances = init as Readonly<Record<string, number>>;
-      const more = { ...balances, a: balances['a']! + made };
-      expect(verdictsOf(judged({ events: [...events, ...last('read', null, more)] }))).toEqual([
-        'violated',
-        'total',
-      ]);
-    }),
-    { numRuns: 60 },
-  );
+  forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
+    const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
+    const found = judged({ events });
+    // No read came early enough to infer the initial balances.
+    if (found.kind === 'broken') {
+      expect(found.problem.kind).toBe('no-beginning');
+      return;
+    }
+    expect(verdictsOf(found)).toEqual(['ok']);
+    // Without an earlier read, the injected one would define the initial balances.
+    if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
+    seen++;
+    const balances = init as Readonly<Record<string, number>>;
+    const more = { ...balances, a: balances['a']! + made };
+    expect(verdictsOf(judged({ events: [...events, ...last('read', null, more)] }))).toEqual([
+      'violated',
+      'total',
+    ]);
+  });
   expect(seen).toBeGreaterThan(20);
 });
 
 test('accepts a correct queue history and detects an injected duplicate or unexpected dequeue', () => {
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const { events } = recordedFrom('queue', ns, { lies: 0, losses: 0 });
-      const found = judged({ events });
-      expect(verdictsOf(found)).toEqual(['ok']);
-      const taken = events.findLast(({ type, f, value }) => {
-        return type === 'ok' && f === 'dequeue' && value !== null;
-      });
-      const [value, name] = taken ? [taken.value, 'duplicated'] : [-1, 'unexpected'];
-      expect(verdictsOf(judged({ events: [...events, ...last('dequeue', null, value)] }))).toEqual([
-        'violated',
-        name,
-      ]);
-    }),
-    { numRuns: 300 },
-  );
+  forAll(300, numbers, (ns) => {
+    const { events } = recordedFrom('queue', ns, { lies: 0, losses: 0 });
+    const found = judged({ events });
+    expect(verdictsOf(found)).toEqual(['ok']);
+    const taken = events.findLast(({ type, f, value }) => {
+      return type === 'ok' && f === 'dequeue' && value !== null;
+    });
+    const [value, name] = taken ? [taken.value, 'duplicated'] : [-1, 'unexpected'];
+    expect(verdictsOf(judged({ events: [...events, ...last('dequeue', null, value)] }))).toEqual([
+      'violated',
+      name,
+    ]);
+  });
 });

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import TinyQueue from 'tinyqueue';
 import { expect, test } from 'vitest';
 import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
+import { forAll } from '../for-all.ts';
 
 const FAR = 2 ** 40;
 
@@ -25,53 +26,49 @@ function popNext(queue: EventQueue): { time: number; value: number } {
 }
 
 test('events pop in stable time order, however far ahead they are scheduled', () => {
-  fc.assert(
-    fc.property(script, (steps) => {
-      const queue = new EventQueue();
-      let waiting: { time: number; value: number }[] = [];
-      let now = 0;
-      steps.forEach((step, value) => {
-        if (step !== null) {
-          queue.push(now + step, value);
-          waiting.push({ time: now + step, value });
-        } else if (waiting.length > 0) {
-          const first = waiting.toSorted((a, b) => a.time - b.time)[0]!;
-          waiting = waiting.filter((event) => event !== first);
-          expect(popNext(queue)).toEqual(first);
-          now = first.time;
-        }
-        expect(queue.size).toBe(waiting.length);
-      });
-      for (const event of waiting.toSorted((a, b) => a.time - b.time)) {
-        expect(popNext(queue)).toEqual(event);
+  forAll(script, (steps) => {
+    const queue = new EventQueue();
+    let waiting: { time: number; value: number }[] = [];
+    let now = 0;
+    steps.forEach((step, value) => {
+      if (step !== null) {
+        queue.push(now + step, value);
+        waiting.push({ time: now + step, value });
+      } else if (waiting.length > 0) {
+        const first = waiting.toSorted((a, b) => a.time - b.time)[0]!;
+        waiting = waiting.filter((event) => event !== first);
+        expect(popNext(queue)).toEqual(first);
+        now = first.time;
       }
-      expect(queue.nextTime()).toBe(Infinity);
-    }),
-  );
+      expect(queue.size).toBe(waiting.length);
+    });
+    for (const event of waiting.toSorted((a, b) => a.time - b.time)) {
+      expect(popNext(queue)).toEqual(event);
+    }
+    expect(queue.nextTime()).toBe(Infinity);
+  });
 });
 
 test('a cloned queue is independent and yields the same events', () => {
-  fc.assert(
-    fc.property(script, script, (before, after) => {
-      const queue = new EventQueue();
-      let [value, now] = [0, 0];
-      const play = (on: EventQueue, steps: readonly (number | null)[]): void => {
-        for (const step of steps) {
-          if (step !== null) on.push(now + step, value++);
-          else if (on.size > 0) now = popNext(on).time;
-        }
-      };
-      play(queue, before);
-      const copy = queue.clone();
-      const [valueThen, nowThen] = [value, now];
-      const rest = (on: EventQueue): unknown[] => {
-        [value, now] = [valueThen, nowThen];
-        play(on, after);
-        return Array.from({ length: on.size }, () => popNext(on));
-      };
-      expect(rest(copy)).toEqual(rest(queue));
-    }),
-  );
+  forAll(script, script, (before, after) => {
+    const queue = new EventQueue();
+    let [value, now] = [0, 0];
+    const play = (on: EventQueue, steps: readonly (number | null)[]): void => {
+      for (const step of steps) {
+        if (step !== null) on.push(now + step, value++);
+        else if (on.size > 0) now = popNext(on).time;
+      }
+    };
+    play(queue, before);
+    const copy = queue.clone();
+    const [valueThen, nowThen] = [value, now];
+    const rest = (on: EventQueue): unknown[] => {
+      [value, now] = [valueThen, nowThen];
+      play(on, after);
+      return Array.from({ length: on.size }, () => popNext(on));
+    };
+    expect(rest(copy)).toEqual(rest(queue));
+  });
 });
 
 test('ties stay in insertion order over millions of events, as in a reference heap', () => {

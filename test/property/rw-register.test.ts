@@ -13,6 +13,7 @@ import type { RecordedEvent } from '../../src/engine/index.ts';
 import { writeHistories } from '../../src/history-io/write.ts';
 import { judged } from '../history-io/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
+import { forAll } from '../for-all.ts';
 
 type State = ReadonlyMap<string, unknown>;
 
@@ -67,35 +68,35 @@ const LEVELS = [
 test('reports the strongest isolation level for which brute force finds an order', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
-  fc.assert(
-    fc.property(numbers, fc.boolean(), (ns, isUntimed) => {
-      const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
-      const all = operationsOf(history.events).map(transactionOf);
-      const from = Number(isUntimed);
-      const level = LEVELS.findIndex(
-        ([isFirst, isSnapshot], at) => at >= from && hasOrder(all, isFirst, isSnapshot),
-      );
-      found.add(level);
-      const { verdict, holds, isUnproven } = judgeIsolation({
-        ...history,
-        ...(isUntimed && { isUntimed }),
-      });
-      const reported = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
-      expect([verdict, reported, isUnproven]).toEqual([
-        level === from ? 'ok' : 'violated',
-        level,
-        undefined,
-      ]);
-    }),
-    { numRuns: process.env['PROVE'] ? 30_000 : 3000 },
-  );
+  forAll(process.env['PROVE'] ? 30_000 : 3000, numbers, fc.boolean(), (ns, isUntimed) => {
+    const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
+    const all = operationsOf(history.events).map(transactionOf);
+    const from = Number(isUntimed);
+    const level = LEVELS.findIndex(
+      ([isFirst, isSnapshot], at) => at >= from && hasOrder(all, isFirst, isSnapshot),
+    );
+    found.add(level);
+    const { verdict, holds, isUnproven } = judgeIsolation({
+      ...history,
+      ...(isUntimed && { isUntimed }),
+    });
+    const reported = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
+    expect([verdict, reported, isUnproven]).toEqual([
+      level === from ? 'ok' : 'violated',
+      level,
+      undefined,
+    ]);
+  });
   expect(found.size).toBe(LEVELS.length + 1);
 });
 
 test('the specialized search agrees with the general one on highly concurrent histories', () => {
   const verdicts = new Set<string>();
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
+  forAll(
+    process.env['PROVE'] ? 5000 : 300,
+    fc.integer({ min: 1, max: 40_000 }),
+    fc.nat(),
+    (seed, which) => {
       const history = historyOf('rw-register', { events: 80, seed, clients: 7, keys: 3, lost: 60 });
       // Move one completion earlier, which may break linearizability.
       const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
@@ -113,27 +114,23 @@ test('the specialized search agrees with the general one on highly concurrent hi
       );
       verdicts.add(specialized === null ? 'ok' : 'violated');
       expect(specialized).toBe(general === null ? null : general! - twice.length);
-    }),
-    { numRuns: process.env['PROVE'] ? 5000 : 300 },
+    },
   );
   expect(verdicts.size).toBe(2);
 });
 
 test('a serializable history stays serializable when shuffled and checked without timing', () => {
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 40_000 }), (seed) => {
-      const history = historyOf('rw-register', { events: 160, seed, keys: 4, lost: 0 });
-      const events = operationsOf(history.events)
-        .toSorted((a, b) => ((a.index * seed) % 101) - ((b.index * seed) % 101))
-        .flatMap(({ index: process, f, key, asked, answered, type }): RecordedEvent[] => [
-          { process, f, key, type: 'invoke', value: asked },
-          { process, f, key, type, value: answered },
-        ]);
-      const { verdict, isUnproven } = judgeIsolation({ ...history, events, isUntimed: true });
-      expect([verdict, isUnproven]).toEqual(['ok', undefined]);
-    }),
-    { numRuns: process.env['PROVE'] ? 2000 : 100 },
-  );
+  forAll(process.env['PROVE'] ? 2000 : 100, fc.integer({ min: 1, max: 40_000 }), (seed) => {
+    const history = historyOf('rw-register', { events: 160, seed, keys: 4, lost: 0 });
+    const events = operationsOf(history.events)
+      .toSorted((a, b) => ((a.index * seed) % 101) - ((b.index * seed) % 101))
+      .flatMap(({ index: process, f, key, asked, answered, type }): RecordedEvent[] => [
+        { process, f, key, type: 'invoke', value: asked },
+        { process, f, key, type, value: answered },
+      ]);
+    const { verdict, isUnproven } = judgeIsolation({ ...history, events, isUntimed: true });
+    expect([verdict, isUnproven]).toEqual(['ok', undefined]);
+  });
 });
 
 test.each(JUDGED_MODELS)(

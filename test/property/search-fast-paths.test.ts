@@ -5,6 +5,7 @@ import type { RecordedModel } from '../../src/engine/index.ts';
 import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5000 : 500;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
@@ -27,19 +28,16 @@ const CASES: readonly Case[] = [
 test.each(CASES)('%s: the verdict and first violating event match the oracle', (_, model, asks) => {
   const seen = { ok: 0, violated: 0 };
   const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
-  fc.assert(
-    fc.property(numbers, shapes, (ns, shape) => {
-      const history = recordedFrom(model as PlainModel, ns, { ...shape, operations: 9, asks });
-      const { init, events } = history;
-      const bad = events.findIndex(
-        (__, at) => !isLinearizablePlain(model as PlainModel, init, events.slice(0, at + 1)),
-      );
-      const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
-      expect([verdict, firstBad]).toEqual(bad < 0 ? ['ok', null] : ['violated', bad]);
-      seen[bad < 0 ? 'ok' : 'violated']++;
-    }),
-    { numRuns: RUNS },
-  );
+  forAll(RUNS, numbers, shapes, (ns, shape) => {
+    const history = recordedFrom(model as PlainModel, ns, { ...shape, operations: 9, asks });
+    const { init, events } = history;
+    const bad = events.findIndex(
+      (__, at) => !isLinearizablePlain(model as PlainModel, init, events.slice(0, at + 1)),
+    );
+    const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
+    expect([verdict, firstBad]).toEqual(bad < 0 ? ['ok', null] : ['violated', bad]);
+    seen[bad < 0 ? 'ok' : 'violated']++;
+  });
   expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
 });
 
@@ -58,21 +56,19 @@ test.each(CASES.slice(0, 2))(
 
 test('under any step budget, the checker’s result is either correct or unknown', () => {
   const seen = { exact: 0, unnamed: 0 };
-  fc.assert(
-    fc.property(
-      numbers,
-      fc.constantFrom(...MODELS.filter((model) => !isTransactional(model))),
-      fc.integer({ min: 1, max: 60 }),
-      (ns, model, maxSteps) => {
-        const history = recordedFrom(model, ns, { lies: 30 });
-        const whole = judgeLinearizable(history, { explained: false });
-        const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
-        if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
-        if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
-        if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
-      },
-    ),
-    { numRuns: RUNS },
+  forAll(
+    RUNS,
+    numbers,
+    fc.constantFrom(...MODELS.filter((model) => !isTransactional(model))),
+    fc.integer({ min: 1, max: 60 }),
+    (ns, model, maxSteps) => {
+      const history = recordedFrom(model, ns, { lies: 30 });
+      const whole = judgeLinearizable(history, { explained: false });
+      const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
+      if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
+      if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
+      if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
+    },
   );
   expect(Math.min(seen.exact, seen.unnamed)).toBeGreaterThan(0);
 });

@@ -17,6 +17,7 @@ import type { RecordedEvent, RecordedHistory, RecordedOperation } from '../../sr
 import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
+import { forAll } from '../for-all.ts';
 
 /** Runs per model: 7,000 in total with PROVE, otherwise a tenth. */
 const RUNS = process.env['PROVE'] ? 500 : 50;
@@ -103,49 +104,43 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   '%s: a witness is non-linearizable by itself, and minimal',
   (model) => {
     let proofs = 0;
-    fc.assert(
-      fc.property(numbers, shapes, (ns, shape) => {
-        const history = recordedFrom(model, ns, { ...shape, lies: 30 });
-        const { firstBad, witness } = judgeLinearizable(history);
-        if (firstBad === null) return;
-        proofs++;
-        const known = operationsUntil(objectsOf(history)[0]!, firstBad);
-        const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
-        expect(isExplained(alone(history, part.operations))).toBe(false);
-        for (const member of witness!.operations) {
-          // Also removes operations that may have read from `member`, which would lack a source.
-          const rest = part.without([member]);
-          expect(rest.members).not.toContain(member);
-          expect(isExplained(alone(history, rest.operations))).toBe(true);
-        }
-        expect(witness!.operations).toContain(witness!.blame);
-      }),
-      { numRuns: 4 * RUNS },
-    );
+    forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
+      const history = recordedFrom(model, ns, { ...shape, lies: 30 });
+      const { firstBad, witness } = judgeLinearizable(history);
+      if (firstBad === null) return;
+      proofs++;
+      const known = operationsUntil(objectsOf(history)[0]!, firstBad);
+      const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
+      expect(isExplained(alone(history, part.operations))).toBe(false);
+      for (const member of witness!.operations) {
+        // Also removes operations that may have read from `member`, which would lack a source.
+        const rest = part.without([member]);
+        expect(rest.members).not.toContain(member);
+        expect(isExplained(alone(history, rest.operations))).toBe(true);
+      }
+      expect(witness!.operations).toContain(witness!.blame);
+    });
     expect(proofs).toBeGreaterThan(RUNS / 10);
   },
 );
 
 test('a register witness becomes linearizable without any one read, or any write and its reads', () => {
-  fc.assert(
-    fc.property(numbers, shapes, (ns, shape) => {
-      const history = recordedFrom('register', ns, { ...shape, lies: 30 });
-      const { firstBad, witness } = judgeLinearizable(history);
-      if (firstBad === null) return;
-      const known = operationsUntil(operationsOf(history.events), firstBad);
-      const members = known.filter(({ index }) => witness!.operations.includes(index));
-      expect(isExplained(alone(history, members))).toBe(false);
-      for (const gone of members) {
-        const rest = members.filter(
-          (each) =>
-            each !== gone &&
-            !(gone.f === 'write' && each.answered === gone.asked && each.f === 'read'),
-        );
-        expect(isExplained(alone(history, rest))).toBe(true);
-      }
-    }),
-    { numRuns: 10 * RUNS },
-  );
+  forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
+    const history = recordedFrom('register', ns, { ...shape, lies: 30 });
+    const { firstBad, witness } = judgeLinearizable(history);
+    if (firstBad === null) return;
+    const known = operationsUntil(operationsOf(history.events), firstBad);
+    const members = known.filter(({ index }) => witness!.operations.includes(index));
+    expect(isExplained(alone(history, members))).toBe(false);
+    for (const gone of members) {
+      const rest = members.filter(
+        (each) =>
+          each !== gone &&
+          !(gone.f === 'write' && each.answered === gone.asked && each.f === 'read'),
+      );
+      expect(isExplained(alone(history, rest))).toBe(true);
+    }
+  });
 });
 
 const made = ({ f, asked }: RecordedOperation): unknown =>
@@ -153,38 +148,36 @@ const made = ({ f, asked }: RecordedOperation): unknown =>
 
 test('a witness’s ordering edges and suggested valid results are true of the history', () => {
   let cycles = 0;
-  fc.assert(
-    fc.property(
-      numbers,
-      shapes,
-      fc.constantFrom('register', 'update-register', 'kv-append'),
-      (ns, shape, model) => {
-        const history = recordedFrom(model, ns, { ...shape, lies: 30 });
-        const { firstBad, witness } = judgeLinearizable(history);
-        if (firstBad === null) return;
-        const { edges, blame, fine } = witness!;
-        const operations = operationsOf(history.events);
-        if (edges.length > 0) cycles++;
-        edges.forEach(({ from, to, why }, at) => {
-          expect(edges[(at + 1) % edges.length]!.from).toBe(to);
-          const [a, b] = [operations[from]!, operations[to]!];
-          if (why === 'real-time') expect(a.end).toBeLessThan(b.call);
-          if (why === 'reads-from') {
-            if (model === 'kv-append') expect(b.answered).toContain(a.asked);
-            else expect(b.answered).toBe(made(a));
-          }
-          if (why === 'update')
-            expect((b.f === 'cas' ? b.asked : b.answered) as unknown[]).toContain(made(a));
-        });
-        const { end } = operations[blame]!;
-        for (const value of fine) {
-          const events = history.events.slice(0, firstBad + 1);
-          events[end] = { ...events[end]!, value };
-          expect(isExplained({ ...history, events })).toBe(true);
+  forAll(
+    10 * RUNS,
+    numbers,
+    shapes,
+    fc.constantFrom('register', 'update-register', 'kv-append'),
+    (ns, shape, model) => {
+      const history = recordedFrom(model, ns, { ...shape, lies: 30 });
+      const { firstBad, witness } = judgeLinearizable(history);
+      if (firstBad === null) return;
+      const { edges, blame, fine } = witness!;
+      const operations = operationsOf(history.events);
+      if (edges.length > 0) cycles++;
+      edges.forEach(({ from, to, why }, at) => {
+        expect(edges[(at + 1) % edges.length]!.from).toBe(to);
+        const [a, b] = [operations[from]!, operations[to]!];
+        if (why === 'real-time') expect(a.end).toBeLessThan(b.call);
+        if (why === 'reads-from') {
+          if (model === 'kv-append') expect(b.answered).toContain(a.asked);
+          else expect(b.answered).toBe(made(a));
         }
-      },
-    ),
-    { numRuns: 10 * RUNS },
+        if (why === 'update')
+          expect((b.f === 'cas' ? b.asked : b.answered) as unknown[]).toContain(made(a));
+      });
+      const { end } = operations[blame]!;
+      for (const value of fine) {
+        const events = history.events.slice(0, firstBad + 1);
+        events[end] = { ...events[end]!, value };
+        expect(isExplained({ ...history, events })).toBe(true);
+      }
+    },
   );
   expect(cycles).toBeGreaterThan(RUNS / 2);
 });

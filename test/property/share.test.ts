@@ -11,6 +11,7 @@ import { fromBase64Url, toBase64Url } from '../../src/share/bytes.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../src/share/others.ts';
 import { LINK_LENGTH_MAX, LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 import type { LinkContent } from '../../src/share/link.ts';
+import { forAll } from '../for-all.ts';
 
 const mumbai = builtIn('mumbai')!;
 const fibres = mumbai.fibres.map((fibre) => fibre.id);
@@ -218,24 +219,19 @@ function busy(count: number): LinkContent {
 }
 
 test('base64url round-trips any bytes using only URL-safe characters', () => {
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
-      const text = toBase64Url(bytes);
-      expect(text).toMatch(/^[A-Za-z0-9_-]*$/);
-      expect(fromBase64Url(text)).toEqual(bytes);
-      expect(text).toBe(Buffer.from(bytes).toString('base64url'));
-    }),
-  );
+  forAll(fc.uint8Array({ maxLength: 300 }), (bytes) => {
+    const text = toBase64Url(bytes);
+    expect(text).toMatch(/^[A-Za-z0-9_-]*$/);
+    expect(fromBase64Url(text)).toEqual(bytes);
+    expect(text).toBe(Buffer.from(bytes).toString('base64url'));
+  });
 });
 
 describe('a share link', () => {
   test('round-trips any content exactly', () => {
-    fc.assert(
-      fc.property(link, (value) => {
-        expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
-      }),
-      { numRuns: 200 },
-    );
+    forAll(200, link, (value) => {
+      expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
+    });
   });
 
   test('uses only A-Z a-z 0-9 - _ after the version', () => {
@@ -406,28 +402,25 @@ describe('decoding a corrupt link never throws', () => {
       { minLength: 1, maxLength: 4 },
     );
     let problems = 0;
-    fc.assert(
-      fc.property(link, damage, (value, corruptions) => {
-        let text = encoded(value);
-        for (const { how, where, letter } of corruptions) {
-          const at = Math.floor(where * text.length);
-          if (how === 'change') text = text.slice(0, at) + letter + text.slice(at + 1);
-          if (how === 'drop') text = text.slice(0, at) + text.slice(at + 1);
-          if (how === 'insert') text = text.slice(0, at) + letter + text.slice(at);
-          if (how === 'cut off') text = text.slice(0, at);
-          if (how === 'repeat') text = text.slice(0, at) + text;
-        }
-        const decoded = decodeLink(text);
-        if (!decoded.ok) {
-          problems++;
-          expect(decoded.problem.kind).toMatch(/^[a-z-]+$/);
-          return;
-        }
-        expect(parseRun(decoded.value.run).ok).toBe(true);
-        expect(resolveScenario(decoded.value.run).ok).toBe(true);
-      }),
-      { numRuns: DAMAGED },
-    );
+    forAll(DAMAGED, link, damage, (value, corruptions) => {
+      let text = encoded(value);
+      for (const { how, where, letter } of corruptions) {
+        const at = Math.floor(where * text.length);
+        if (how === 'change') text = text.slice(0, at) + letter + text.slice(at + 1);
+        if (how === 'drop') text = text.slice(0, at) + text.slice(at + 1);
+        if (how === 'insert') text = text.slice(0, at) + letter + text.slice(at);
+        if (how === 'cut off') text = text.slice(0, at);
+        if (how === 'repeat') text = text.slice(0, at) + text;
+      }
+      const decoded = decodeLink(text);
+      if (!decoded.ok) {
+        problems++;
+        expect(decoded.problem.kind).toMatch(/^[a-z-]+$/);
+        return;
+      }
+      expect(parseRun(decoded.value.run).ok).toBe(true);
+      expect(resolveScenario(decoded.value.run).ok).toBe(true);
+    });
     expect(problems).toBeGreaterThan(DAMAGED / 2);
   }, 240_000);
 
@@ -435,12 +428,9 @@ describe('decoding a corrupt link never throws', () => {
     const tuple = fc.array(fc.oneof(fc.jsonValue(), fc.integer({ min: 0, max: 9 })), {
       maxLength: 16,
     });
-    fc.assert(
-      fc.property(tuple, (value) => {
-        const decoded = decodeLink(wrap(JSON.stringify(value)));
-        if (decoded.ok) expect(resolveScenario(decoded.value.run).ok).toBe(true);
-      }),
-      { numRuns: 500 },
-    );
+    forAll(500, tuple, (value) => {
+      const decoded = decodeLink(wrap(JSON.stringify(value)));
+      if (decoded.ok) expect(resolveScenario(decoded.value.run).ok).toBe(true);
+    });
   });
 });

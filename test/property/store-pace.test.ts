@@ -5,6 +5,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/store/run/pace.ts';
 import type { Pace, PaceInput } from '../../src/store/run/pace.ts';
 import type { Outlook } from '../../src/worker/shared/messages.ts';
+import { forAll } from '../for-all.ts';
 
 const QUIET: Outlook = {
   until: 10_000_000,
@@ -70,19 +71,17 @@ test('speeding up ramps over 300 ms', () => {
 });
 
 test('the next known event is reached within 2.5 s of screen time', () => {
-  fc.assert(
-    fc.property(
-      fc.integer({ min: 1000, max: 5_000_000 }),
-      fc.boolean(),
-      fc.option(fc.constant(0), { nil: null }),
-      (moment, userOperationOpen, changedAt) => {
-        const { playhead } = play(STANDING, 2500 + 300 + 160, (now) => ({
-          changedAt,
-          outlook: { ...QUIET, userOperationOpen, nextMoment: now < moment ? moment : null },
-        }));
-        expect(playhead).toBeGreaterThanOrEqual(moment);
-      },
-    ),
+  forAll(
+    fc.integer({ min: 1000, max: 5_000_000 }),
+    fc.boolean(),
+    fc.option(fc.constant(0), { nil: null }),
+    (moment, userOperationOpen, changedAt) => {
+      const { playhead } = play(STANDING, 2500 + 300 + 160, (now) => ({
+        changedAt,
+        outlook: { ...QUIET, userOperationOpen, nextMoment: now < moment ? moment : null },
+      }));
+      expect(playhead).toBeGreaterThanOrEqual(moment);
+    },
   );
 });
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/store/persistence/saved.ts';
 import type { Saved } from '../../src/store/persistence/saved.ts';
 import type { Storage } from '../../src/store/state/storage.ts';
+import { forAll } from '../for-all.ts';
 
 function memory(text: string | null): Storage & { text: string | null } {
   const storage = {
@@ -28,13 +29,11 @@ test('saved preferences round-trip through storage', () => {
     fragment: fc.option(fc.string(), { nil: null }),
     playhead: fc.nat(),
   });
-  fc.assert(
-    fc.property(saved, (value) => {
-      const storage = memory(null);
-      writeSaved(storage, value);
-      expect(readSaved(storage)).toEqual(value);
-    }),
-  );
+  forAll(saved, (value) => {
+    const storage = memory(null);
+    writeSaved(storage, value);
+    expect(readSaved(storage)).toEqual(value);
+  });
 });
 
 test('corrupt or unavailable storage gives the default preferences', () => {
@@ -50,14 +49,12 @@ test('corrupt or unavailable storage gives the default preferences', () => {
   expect(() => writeSaved(throwing, NOTHING_SAVED)).not.toThrow();
   expect(readSaved(memory(null))).toEqual(NOTHING_SAVED);
   expect(readSaved(memory('x'.repeat(1e6)))).toEqual(NOTHING_SAVED);
-  fc.assert(
-    fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
-      const read = readSaved(memory(text));
-      expect(['en', 'hi-Latn', 'hi']).toContain(read.language);
-      expect(typeof read.sound).toBe('boolean');
-      expect(read.fragment === null || typeof read.fragment === 'string').toBe(true);
-    }),
-  );
+  forAll(fc.oneof(fc.string(), fc.json()), (text) => {
+    const read = readSaved(memory(text));
+    expect(['en', 'hi-Latn', 'hi']).toContain(read.language);
+    expect(typeof read.sound).toBe('boolean');
+    expect(read.fragment === null || typeof read.fragment === 'string').toBe(true);
+  });
 });
 
 test('an invalid saved field falls back to its default without affecting the others', () => {

@@ -3,6 +3,7 @@ import { parseTree } from 'jsonc-parser';
 import type { Node } from 'jsonc-parser';
 import { expect, test } from 'vitest';
 import { strictTree } from '../../src/scenario-io/strict-tree.ts';
+import { forAll } from '../for-all.ts';
 
 const essence = ({ type, offset, value, children }: Node): unknown => [
   type,
@@ -12,15 +13,13 @@ const essence = ({ type, offset, value, children }: Node): unknown => [
 ];
 
 test('the fast JSON parser matches the library for any value and indentation', () => {
-  fc.assert(
-    fc.property(
-      fc.jsonValue({ stringUnit: 'binary' }),
-      fc.constantFrom('', ' ', '\t'),
-      (value, indent) => {
-        const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);
-        expect(essence(strictTree(text)!)).toEqual(essence(parseTree(text)!));
-      },
-    ),
+  forAll(
+    fc.jsonValue({ stringUnit: 'binary' }),
+    fc.constantFrom('', ' ', '\t'),
+    (value, indent) => {
+      const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);
+      expect(essence(strictTree(text)!)).toEqual(essence(parseTree(text)!));
+    },
   );
 });
 

@@ -8,6 +8,7 @@ import {
   timeScale,
 } from '../../src/render/space-time.ts';
 import type { AxisStretch, MessagePath } from '../../src/render/space-time.ts';
+import { forAll } from '../for-all.ts';
 
 const EDGES = { left: 100, right: 500, label: 60 };
 const SPAN = 400_000;
@@ -28,15 +29,13 @@ describe('the space-time diagram’s time axis', () => {
   });
 
   test('is monotonic and invertible to within a pixel', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
-        expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
-        if (at < 1_000_000 || at > 61_300_000) return;
-        // In the collapsed idle period, one pixel covers 1.2 s.
-        const pixel = at > 1_100_000 && at < 61_100_000 ? 1_200_000 : 1000;
-        expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
-      }),
-    );
+    forAll(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
+      expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
+      if (at < 1_000_000 || at > 61_300_000) return;
+      // In the collapsed idle period, one pixel covers 1.2 s.
+      const pixel = at > 1_100_000 && at < 61_100_000 ? 1_200_000 : 1000;
+      expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
+    });
   });
 
   test('labels the start of an active period if its only round tick time is too near the edge', () => {
@@ -47,20 +46,18 @@ describe('the space-time diagram’s time axis', () => {
 
   test('labels only idle gaps of 1 s or more, within bounds and without overlap', () => {
     const fold = fc.record({ at: fc.integer({ min: 60, max: 540 }), lasts: fc.nat(9_000_000) });
-    fc.assert(
-      fc.property(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
-        const folds = found
-          .toSorted((a, b) => a.at - b.at)
-          .map(({ at, lasts }) => ({ x1: at - 15, x2: at + 15, lasts }));
-        const labels = silencesOf({ folds, left: 100, right: 500 }, () => wide, 5);
-        expect(labels.length > 0).toBe(folds.some(({ lasts }) => lasts >= 1_000_000));
-        labels.forEach(({ x, lasts }, i) => {
-          expect(lasts).toBeGreaterThanOrEqual(1_000_000);
-          expect(x).toBeGreaterThanOrEqual(i === 0 ? 100 : labels[i - 1]!.x + wide + 5);
-          expect(x + wide).toBeLessThanOrEqual(500);
-        });
-      }),
-    );
+    forAll(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
+      const folds = found
+        .toSorted((a, b) => a.at - b.at)
+        .map(({ at, lasts }) => ({ x1: at - 15, x2: at + 15, lasts }));
+      const labels = silencesOf({ folds, left: 100, right: 500 }, () => wide, 5);
+      expect(labels.length > 0).toBe(folds.some(({ lasts }) => lasts >= 1_000_000));
+      labels.forEach(({ x, lasts }, i) => {
+        expect(lasts).toBeGreaterThanOrEqual(1_000_000);
+        expect(x).toBeGreaterThanOrEqual(i === 0 ? 100 : labels[i - 1]!.x + wide + 5);
+        expect(x + wide).toBeLessThanOrEqual(500);
+      });
+    });
   });
 
   test('spaces ticks to fit their labels and puts none in an idle gap', () => {

@@ -10,6 +10,7 @@ import { layOut } from '../../src/render/layout.ts';
 import type { MapLayout } from '../../src/render/layout.ts';
 import { straightStroke } from '../../src/render/straight-stroke.ts';
 import { strokeCuts } from '../../src/render/stroke.ts';
+import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
   host,
@@ -94,69 +95,61 @@ describe.each(SIZES)('on a map of %i x %i', (width, height) => {
 });
 
 test('positions along a cable are evenly spaced by length', () => {
-  fc.assert(
-    fc.property(anyCable, fc.nat(999), ([, cable], where) => {
-      const here = pointOnCable(cable, where);
-      const next = pointOnCable(cable, where + 1);
-      // One step is a thousandth of the length, within the error of the polyline sampling.
-      expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
-      expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
-      expect(nearestPlace(cable, here).where).toBeCloseTo(where, 3);
-      expect(nearestPlace(cable, next).where).toBeGreaterThan(nearestPlace(cable, here).where);
-    }),
-  );
-  fc.assert(
-    fc.property(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
-      const part = portion(cable, Math.min(one, other), Math.max(one, other));
-      const length = part.reduce(
-        (sum, p, i) => sum + (i === 0 ? 0 : distance(p, part[i - 1] ?? p)),
-        0,
-      );
-      expect(length).toBeCloseTo((Math.abs(one - other) / 1000) * cable.length, 6);
-    }),
-  );
+  forAll(anyCable, fc.nat(999), ([, cable], where) => {
+    const here = pointOnCable(cable, where);
+    const next = pointOnCable(cable, where + 1);
+    // One step is a thousandth of the length, within the error of the polyline sampling.
+    expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
+    expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
+    expect(nearestPlace(cable, here).where).toBeCloseTo(where, 3);
+    expect(nearestPlace(cable, next).where).toBeGreaterThan(nearestPlace(cable, here).where);
+  });
+  forAll(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
+    const part = portion(cable, Math.min(one, other), Math.max(one, other));
+    const length = part.reduce(
+      (sum, p, i) => sum + (i === 0 ? 0 : distance(p, part[i - 1] ?? p)),
+      0,
+    );
+    expect(length).toBeCloseTo((Math.abs(one - other) / 1000) * cable.length, 6);
+  });
 });
 
 test('a drag cuts a cable only if it crosses it an odd number of times', () => {
-  fc.assert(
-    fc.property(
-      anyCable,
-      fc.integer({ min: 200, max: 800 }),
-      fc.integer({ min: 1, max: 5 }),
-      ([layout, cable], where, times) => {
-        const { x, y, angle } = pointOnCable(cable, where);
-        const side = (sign: number): Point => ({
-          x: x + sign * 40 * Math.sin(angle),
-          y: y - sign * 40 * Math.cos(angle),
-        });
-        const line = Array.from({ length: times + 1 }, (_, i) => side(i % 2 === 0 ? 1 : -1));
-        const marks = strokeCuts(line, [cable], nodesOf(layout), 'mouse');
-        expect(marks.map(({ fibre }) => fibre)).toEqual(times % 2 === 1 ? [cable.fibre] : []);
-        if (marks[0]) expect(Math.abs(marks[0].where - where)).toBeLessThanOrEqual(2);
-      },
-    ),
+  forAll(
+    anyCable,
+    fc.integer({ min: 200, max: 800 }),
+    fc.integer({ min: 1, max: 5 }),
+    ([layout, cable], where, times) => {
+      const { x, y, angle } = pointOnCable(cable, where);
+      const side = (sign: number): Point => ({
+        x: x + sign * 40 * Math.sin(angle),
+        y: y - sign * 40 * Math.cos(angle),
+      });
+      const line = Array.from({ length: times + 1 }, (_, i) => side(i % 2 === 0 ? 1 : -1));
+      const marks = strokeCuts(line, [cable], nodesOf(layout), 'mouse');
+      expect(marks.map(({ fibre }) => fibre)).toEqual(times % 2 === 1 ? [cable.fibre] : []);
+      if (marks[0]) expect(Math.abs(marks[0].where - where)).toBeLessThanOrEqual(2);
+    },
   );
 });
 
 test('a drag that ends within the pointer’s snap tolerance of a cable cuts it', () => {
-  fc.assert(
-    fc.property(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
-      const { x, y, angle } = pointOnCable(cable, where);
-      const away = (far: number): Point => ({
-        x: x + far * Math.sin(angle),
-        y: y - far * Math.cos(angle),
-      });
-      // Measure the actual distance: a curved cable may be closer elsewhere.
-      const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
-      const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
-        strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
-      fc.pre(reaches(60) > 30);
-      expect(cut(8, 'mouse')).toBe(1);
-      expect(cut(18, 'mouse')).toBe(reaches(18) <= 12 ? 1 : 0);
-      expect(cut(18, 'finger')).toBe(1);
-      expect(cut(30, 'finger')).toBe(reaches(30) <= 22 ? 1 : 0);
-    }),
-  );
+  forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
+    const { x, y, angle } = pointOnCable(cable, where);
+    const away = (far: number): Point => ({
+      x: x + far * Math.sin(angle),
+      y: y - far * Math.cos(angle),
+    });
+    // Measure the actual distance: a curved cable may be closer elsewhere.
+    const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
+    const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
+      strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
+    fc.pre(reaches(60) > 30);
+    expect(cut(8, 'mouse')).toBe(1);
+    expect(cut(18, 'mouse')).toBe(reaches(18) <= 12 ? 1 : 0);
+    expect(cut(18, 'finger')).toBe(1);
+    expect(cut(30, 'finger')).toBe(reaches(30) <= 22 ? 1 : 0);
+  });
 });
 
 test('a drawn loop cuts exactly the cables between its inside and its outside', () => {
@@ -165,31 +158,26 @@ test('a drawn loop cuts exactly the cables between its inside and its outside', 
     y: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     radii: fc.array(fc.double({ min: 30, max: 260, noNaN: true }), { minLength: 6, maxLength: 14 }),
   });
-  fc.assert(
-    fc.property(anyLayout, star, (layout, { x, y, radii }) => {
-      const ring = [...radii, radii[0] ?? 30].map((r, i) => ({
-        x: x * layout.width + r * Math.cos((i / radii.length) * 2 * Math.PI),
-        y: y * layout.height + r * Math.sin((i / radii.length) * 2 * Math.PI),
-      }));
-      const within = HOSTS.filter((host) => {
-        const node = layout.nodes[host];
-        return node !== undefined && insidePolygon(node, ring);
-      });
-      fc.pre(within.length > 0);
-      const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
-        ({ fibre }) => fibre,
-      );
-      const between = layout.cables.filter(({ a, b }) => within.includes(a) !== within.includes(b));
-      expect(cut).toEqual(between.map(({ fibre }) => fibre));
-      const parts = connectedComponents(HOSTS, layout.cables, new Set(cut));
-      expect(
-        parts.every(
-          (part) => part.every((h) => within.includes(h)) || !part.some((h) => within.includes(h)),
-        ),
-      ).toBe(true);
-    }),
-    { numRuns: 300 },
-  );
+  forAll(300, anyLayout, star, (layout, { x, y, radii }) => {
+    const ring = [...radii, radii[0] ?? 30].map((r, i) => ({
+      x: x * layout.width + r * Math.cos((i / radii.length) * 2 * Math.PI),
+      y: y * layout.height + r * Math.sin((i / radii.length) * 2 * Math.PI),
+    }));
+    const within = HOSTS.filter((host) => {
+      const node = layout.nodes[host];
+      return node !== undefined && insidePolygon(node, ring);
+    });
+    fc.pre(within.length > 0);
+    const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(({ fibre }) => fibre);
+    const between = layout.cables.filter(({ a, b }) => within.includes(a) !== within.includes(b));
+    expect(cut).toEqual(between.map(({ fibre }) => fibre));
+    const parts = connectedComponents(HOSTS, layout.cables, new Set(cut));
+    expect(
+      parts.every(
+        (part) => part.every((h) => within.includes(h)) || !part.some((h) => within.includes(h)),
+      ),
+    ).toBe(true);
+  });
 });
 
 test('segment intersection agrees with exact integer arithmetic', () => {
@@ -197,49 +185,43 @@ test('segment intersection agrees with exact integer arithmetic', () => {
     x: fc.integer({ min: 0, max: 30 }),
     y: fc.integer({ min: 0, max: 30 }),
   });
-  fc.assert(
-    fc.property(point, point, point, point, (p, q, a, b) => {
-      // Solve for both parameters with Cramer's rule, excluding the endpoints.
-      const det = (q.x - p.x) * (b.y - a.y) - (q.y - p.y) * (b.x - a.x);
-      fc.pre(det !== 0);
-      const s = (a.x - p.x) * (b.y - a.y) - (a.y - p.y) * (b.x - a.x);
-      const t = (a.x - p.x) * (q.y - p.y) - (a.y - p.y) * (q.x - p.x);
-      const inside = (n: number): boolean => n * Math.sign(det) > 0 && Math.abs(n) < Math.abs(det);
-      fc.pre(![0, det].includes(s) && ![0, det].includes(t));
-      const fraction = segmentCrossing(p, q, a, b);
-      expect(fraction !== null).toBe(inside(s) && inside(t));
-      if (fraction !== null) expect(fraction).toBeCloseTo(t / det, 9);
-    }),
-  );
+  forAll(point, point, point, point, (p, q, a, b) => {
+    // Solve for both parameters with Cramer's rule, excluding the endpoints.
+    const det = (q.x - p.x) * (b.y - a.y) - (q.y - p.y) * (b.x - a.x);
+    fc.pre(det !== 0);
+    const s = (a.x - p.x) * (b.y - a.y) - (a.y - p.y) * (b.x - a.x);
+    const t = (a.x - p.x) * (q.y - p.y) - (a.y - p.y) * (q.x - p.x);
+    const inside = (n: number): boolean => n * Math.sign(det) > 0 && Math.abs(n) < Math.abs(det);
+    fc.pre(![0, det].includes(s) && ![0, det].includes(t));
+    const fraction = segmentCrossing(p, q, a, b);
+    expect(fraction !== null).toBe(inside(s) && inside(t));
+    if (fraction !== null) expect(fraction).toBeCloseTo(t / det, 9);
+  });
 });
 
 test('connected components match the transitive closure of the uncut cables', () => {
   const names = ['p', 'q', 'r', 's', 't', 'u'];
   const edge = fc.tuple(fc.constantFrom(...names), fc.constantFrom(...names));
-  fc.assert(
-    fc.property(
-      fc.array(edge, { maxLength: 9 }),
-      fc.array(fc.boolean(), { minLength: 9 }),
-      (edges, cuts) => {
-        const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
-        const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
-        // Floyd-Warshall as the reference.
-        const reach = new Set(names.map((n) => `${n}${n}`));
-        for (const { fibre, a, b } of cables) {
-          if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));
-        }
-        for (const via of names)
-          for (const a of names)
-            for (const b of names) if (reach.has(a + via) && reach.has(via + b)) reach.add(a + b);
-        const parts = connectedComponents(names, cables, cut);
-        expect(parts.flat().toSorted()).toEqual(names);
+  forAll(
+    fc.array(edge, { maxLength: 9 }),
+    fc.array(fc.boolean(), { minLength: 9 }),
+    (edges, cuts) => {
+      const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
+      const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
+      // Floyd-Warshall as the reference.
+      const reach = new Set(names.map((n) => `${n}${n}`));
+      for (const { fibre, a, b } of cables) {
+        if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));
+      }
+      for (const via of names)
         for (const a of names)
-          for (const b of names)
-            expect(parts.some((part) => part.includes(a) && part.includes(b))).toBe(
-              reach.has(a + b),
-            );
-      },
-    ),
+          for (const b of names) if (reach.has(a + via) && reach.has(via + b)) reach.add(a + b);
+      const parts = connectedComponents(names, cables, cut);
+      expect(parts.flat().toSorted()).toEqual(names);
+      for (const a of names)
+        for (const b of names)
+          expect(parts.some((part) => part.includes(a) && part.includes(b))).toBe(reach.has(a + b));
+    },
   );
 });
 

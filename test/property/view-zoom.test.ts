@@ -29,6 +29,7 @@ import {
   zoomedLayout,
   zoomedWashes,
 } from '../../src/render/zoomed.ts';
+import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
   host,
@@ -70,44 +71,37 @@ const unzoomed = ({ k, x, y }: MapViewTransform, at: Point): Point => ({
 describe('the zoom transform', () => {
   test('stays within its limits under any gestures', () => {
     const act = fc.tuple(spot, spot, factor);
-    fc.assert(
-      fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
-        let view = WHOLE;
-        for (const [from, to, by] of acts) {
-          view = moved(view, from, to, by);
-          expect(view.k).toBeGreaterThanOrEqual(1);
-          expect(view.k).toBeLessThanOrEqual(CLOSEST);
-          for (const offset of [view.x, view.y]) {
-            expect(offset).toBeLessThanOrEqual(0);
-            expect(offset).toBeGreaterThanOrEqual(1 - view.k);
-          }
-          if (view.k === 1) expect(view).toBe(WHOLE);
+    forAll(fc.array(act, { maxLength: 30 }), (acts) => {
+      let view = WHOLE;
+      for (const [from, to, by] of acts) {
+        view = moved(view, from, to, by);
+        expect(view.k).toBeGreaterThanOrEqual(1);
+        expect(view.k).toBeLessThanOrEqual(CLOSEST);
+        for (const offset of [view.x, view.y]) {
+          expect(offset).toBeLessThanOrEqual(0);
+          expect(offset).toBeGreaterThanOrEqual(1 - view.k);
         }
-      }),
-    );
+        if (view.k === 1) expect(view).toBe(WHOLE);
+      }
+    });
   });
 
   test('keeps the point under the pointer fixed when zooming in', () => {
     const closer = fc.double({ min: 1, max: 8, noNaN: true });
-    fc.assert(
-      fc.property(anyView, spot, closer, (view, at, by) => {
-        const next = zoomedView(view, at, by);
-        expect(distance(unzoomed(next, at), unzoomed(view, at))).toBeLessThan(1e-9);
-      }),
-    );
+    forAll(anyView, spot, closer, (view, at, by) => {
+      const next = zoomedView(view, at, by);
+      expect(distance(unzoomed(next, at), unzoomed(view, at))).toBeLessThan(1e-9);
+    });
   });
 
   test('keeps a pinched point under the fingers unless clamped at the edge', () => {
-    fc.assert(
-      fc.property(anyView, spot, spot, factor, (view, from, to, by) => {
-        const next = moved(view, from, to, by);
-        const place = unzoomed(view, from);
-        const inFrame =
-          !isWholeMap(next) &&
-          [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.k);
-        if (inFrame) expect(distance(unzoomed(next, to), place)).toBeLessThan(1e-9);
-      }),
-    );
+    forAll(anyView, spot, spot, factor, (view, from, to, by) => {
+      const next = moved(view, from, to, by);
+      const place = unzoomed(view, from);
+      const inFrame =
+        !isWholeMap(next) && [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.k);
+      if (inFrame) expect(distance(unzoomed(next, to), place)).toBeLessThan(1e-9);
+    });
   });
 
   test('returns the same object when nothing changes', () => {
@@ -126,62 +120,58 @@ describe('the zoomed layout', () => {
   });
 
   test('scales nodes and cables, while value labels and client pins keep their size and offset', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, (index, view) => {
-        const whole = layoutAt(index);
-        const closer = zoomedLayout(whole, view);
-        for (const host of HOSTS) {
-          const [was, is] = [whole.nodes[host], closer.nodes[host]];
-          if (!was || !is) throw new Error(`no node ${host}`);
-          expect(is).toEqual(seenAt(view, whole, was));
-          const [before, after] = [whole, closer].map(({ signs }) =>
-            signs.find((sign) => sign.host === host),
-          );
-          if (!before || !after) throw new Error(`no sign ${host}`);
-          expect(after.rect.width).toBe(before.rect.width);
-          expect(after.rect.height).toBe(before.rect.height);
-          expect(after.valueSize).toBe(before.valueSize);
-          expect(after.rect.x - is.x).toBeCloseTo(before.rect.x - was.x, 6);
-          expect(after.rect.y - is.y).toBeCloseTo(before.rect.y - was.y, 6);
-          expect(after.flag.x - is.x).toBeCloseTo(before.flag.x - was.x, 6);
-          expect(after.stem[0]).toEqual(is);
+    forAll(anyLayoutIndex, anyView, (index, view) => {
+      const whole = layoutAt(index);
+      const closer = zoomedLayout(whole, view);
+      for (const host of HOSTS) {
+        const [was, is] = [whole.nodes[host], closer.nodes[host]];
+        if (!was || !is) throw new Error(`no node ${host}`);
+        expect(is).toEqual(seenAt(view, whole, was));
+        const [before, after] = [whole, closer].map(({ signs }) =>
+          signs.find((sign) => sign.host === host),
+        );
+        if (!before || !after) throw new Error(`no sign ${host}`);
+        expect(after.rect.width).toBe(before.rect.width);
+        expect(after.rect.height).toBe(before.rect.height);
+        expect(after.valueSize).toBe(before.valueSize);
+        expect(after.rect.x - is.x).toBeCloseTo(before.rect.x - was.x, 6);
+        expect(after.rect.y - is.y).toBeCloseTo(before.rect.y - was.y, 6);
+        expect(after.flag.x - is.x).toBeCloseTo(before.flag.x - was.x, 6);
+        expect(after.stem[0]).toEqual(is);
+      }
+      whole.people.forEach(({ foot, pin }, i) => {
+        const is = closer.people[i];
+        if (!is) throw new Error('a person is lost');
+        expect(is.foot).toEqual(seenAt(view, whole, foot));
+        expect(is.pin.x - is.foot.x).toBeCloseTo(pin.x - foot.x, 6);
+        expect(is.pin.y - is.foot.y).toBeCloseTo(pin.y - foot.y, 6);
+      });
+      whole.cables.forEach((cable, i) => {
+        const is = closer.cables[i];
+        if (!is) throw new Error('a cable is lost');
+        for (const where of [0, 120, 500, 1000]) {
+          const at = seenAt(view, whole, pointOnCable(cable, where));
+          expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
         }
-        whole.people.forEach(({ foot, pin }, i) => {
-          const is = closer.people[i];
-          if (!is) throw new Error('a person is lost');
-          expect(is.foot).toEqual(seenAt(view, whole, foot));
-          expect(is.pin.x - is.foot.x).toBeCloseTo(pin.x - foot.x, 6);
-          expect(is.pin.y - is.foot.y).toBeCloseTo(pin.y - foot.y, 6);
-        });
-        whole.cables.forEach((cable, i) => {
-          const is = closer.cables[i];
-          if (!is) throw new Error('a cable is lost');
-          for (const where of [0, 120, 500, 1000]) {
-            const at = seenAt(view, whole, pointOnCable(cable, where));
-            expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
-          }
-        });
-        expect([closer.unit, closer.cableWidth]).toEqual([whole.unit, whole.cableWidth]);
-      }),
-    );
+      });
+      expect([closer.unit, closer.cableWidth]).toEqual([whole.unit, whole.cableWidth]);
+    });
   });
 
   test('shows land exactly where the unzoomed map does', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, spot, (index, view, at) => {
-        const whole = layoutAt(index);
-        const closer = zoomedLayout(whole, view);
-        const p = { x: at.x * whole.width, y: at.y * whole.height };
-        const seen = seenAt(view, whole, p);
-        fc.pre(holds({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
-        // The unzoomed coast is simplified by a pixel or two, so skip points near it.
-        const rings = whole.lands.flatMap(({ ring }) => ring);
-        fc.pre(rings.every((corner) => distance(corner, p) > 12));
-        const onLand = (layout: MapLayout, q: Point): boolean =>
-          layout.lands.some(({ ring }) => insidePolygon(q, ring));
-        expect(onLand(closer, seen)).toBe(onLand(whole, p));
-      }),
-    );
+    forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
+      const whole = layoutAt(index);
+      const closer = zoomedLayout(whole, view);
+      const p = { x: at.x * whole.width, y: at.y * whole.height };
+      const seen = seenAt(view, whole, p);
+      fc.pre(holds({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
+      // The unzoomed coast is simplified by a pixel or two, so skip points near it.
+      const rings = whole.lands.flatMap(({ ring }) => ring);
+      fc.pre(rings.every((corner) => distance(corner, p) > 12));
+      const onLand = (layout: MapLayout, q: Point): boolean =>
+        layout.lands.some(({ ring }) => insidePolygon(q, ring));
+      expect(onLand(closer, seen)).toBe(onLand(whole, p));
+    });
   });
 });
 
@@ -189,23 +179,20 @@ describe('a drag that cuts cables', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
   test('crosses the same cables at the same positions at any zoom', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, line, (index, view, shares) => {
-        const whole = layoutAt(index);
-        const closer = zoomedLayout(whole, view);
-        const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
-        const seen = drawn.map((p) => seenAt(view, whole, p));
-        whole.cables.forEach((cable, i) => {
-          const is = closer.cables[i];
-          if (!is) throw new Error('a cable is lost');
-          const before = crossings(drawn, cable);
-          const after = crossings(seen, is);
-          expect(after).toHaveLength(before.length);
-          after.forEach((where, j) => expect(where).toBeCloseTo(before[j] ?? NaN, 4));
-        });
-      }),
-      { numRuns: 300 },
-    );
+    forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
+      const whole = layoutAt(index);
+      const closer = zoomedLayout(whole, view);
+      const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
+      const seen = drawn.map((p) => seenAt(view, whole, p));
+      whole.cables.forEach((cable, i) => {
+        const is = closer.cables[i];
+        if (!is) throw new Error('a cable is lost');
+        const before = crossings(drawn, cable);
+        const after = crossings(seen, is);
+        expect(after).toHaveLength(before.length);
+        after.forEach((where, j) => expect(where).toBeCloseTo(before[j] ?? NaN, 4));
+      });
+    });
   });
 
   /**
@@ -226,27 +213,25 @@ describe('a drag that cuts cables', () => {
     );
 
   test('cuts the same cables at any zoom, unless an end snaps to a cable', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
-        const whole = layoutAt(index);
-        const closer = zoomedLayout(whole, view);
-        const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
-        const ends = [drawn[0], drawn.at(-1)].filter((p) => p !== undefined);
-        const [first, last] = ends;
-        fc.pre(first !== undefined && last !== undefined && distance(first, last) > 40);
-        fc.pre(
-          ends.every((end) =>
-            whole.cables.every((cable) => nearestPlace(cable, end).distance > SNAP.finger),
-          ),
+    forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
+      const whole = layoutAt(index);
+      const closer = zoomedLayout(whole, view);
+      const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
+      const ends = [drawn[0], drawn.at(-1)].filter((p) => p !== undefined);
+      const [first, last] = ends;
+      fc.pre(first !== undefined && last !== undefined && distance(first, last) > 40);
+      fc.pre(
+        ends.every((end) =>
+          whole.cables.every((cable) => nearestPlace(cable, end).distance > SNAP.finger),
+        ),
+      );
+      const set = (layout: MapLayout, points: readonly Point[]): string[] =>
+        strokeCuts(points, layout.cables, Object.values(layout.nodes), 'finger').map(
+          ({ fibre }) => fibre,
         );
-        const set = (layout: MapLayout, points: readonly Point[]): string[] =>
-          strokeCuts(points, layout.cables, Object.values(layout.nodes), 'finger').map(
-            ({ fibre }) => fibre,
-          );
-        const seen = drawn.map((p) => seenAt(view, whole, p));
-        expect(set(closer, seen)).toEqual(set(whole, drawn));
-      }),
-    );
+      const seen = drawn.map((p) => seenAt(view, whole, p));
+      expect(set(closer, seen)).toEqual(set(whole, drawn));
+    });
   });
 });
 
@@ -308,66 +293,60 @@ describe('partition labels', () => {
   };
 
   test('keep their size and follow their sites while the view moves', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, (index, view) => {
-        const { whole, plates } = platesAt(index);
-        const closer = zoomedLayout(whole, view);
-        const carried = carriedPlates(plates, 'nariman-point', whole, closer);
-        carried.chips.forEach(({ rect, chip }, i) => {
-          const was = plates.chips[i]?.rect;
-          expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
-          const own = [whole, closer].map(({ nodes, cables }) => [
-            ...chip.hosts.flatMap((host) => nodes[host] ?? []),
-            ...cables
-              .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
-              .flatMap(({ points }) => points),
-          ]);
-          const far = (from: Rect | undefined, points: readonly Point[] = []): number =>
-            Math.min(
-              ...points.map((p) =>
-                from
-                  ? distance(p, { x: from.x + from.width / 2, y: from.y + from.height / 2 })
-                  : NaN,
-              ),
-            );
-          expect(far(rect, own[1])).toBeLessThanOrEqual(far(was, own[0]) + 1e-6);
-        });
-        expect(carriedPlates(plates, 'nariman-point', whole, whole)).toEqual(plates);
-      }),
-    );
+    forAll(anyLayoutIndex, anyView, (index, view) => {
+      const { whole, plates } = platesAt(index);
+      const closer = zoomedLayout(whole, view);
+      const carried = carriedPlates(plates, 'nariman-point', whole, closer);
+      carried.chips.forEach(({ rect, chip }, i) => {
+        const was = plates.chips[i]?.rect;
+        expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
+        const own = [whole, closer].map(({ nodes, cables }) => [
+          ...chip.hosts.flatMap((host) => nodes[host] ?? []),
+          ...cables
+            .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
+            .flatMap(({ points }) => points),
+        ]);
+        const far = (from: Rect | undefined, points: readonly Point[] = []): number =>
+          Math.min(
+            ...points.map((p) =>
+              from ? distance(p, { x: from.x + from.width / 2, y: from.y + from.height / 2 }) : NaN,
+            ),
+          );
+        expect(far(rect, own[1])).toBeLessThanOrEqual(far(was, own[0]) + 1e-6);
+      });
+      expect(carriedPlates(plates, 'nariman-point', whole, whole)).toEqual(plates);
+    });
   });
 
   test('come to rest inside the viewport without overlapping', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, (index, view) => {
-        const { whole, plates } = platesAt(index);
-        const layout = zoomedLayout(whole, view);
-        const carried = carriedPlates(plates, 'nariman-point', whole, layout);
-        const settled = settledPlates(layout, carried, 'nariman-point', ['bkc'], [button]);
-        const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
-        const rects = settled.chips.map(({ rect }) => rect);
-        for (const rect of rects) {
-          expect(contains(frame, rect)).toBe(true);
-          for (const other of [...obstaclesOf(layout, ['bkc']), button]) {
-            expect(overlaps(rect, other)).toBe(false);
-          }
-          expect(rects.filter((other) => overlaps(other, rect))).toHaveLength(1);
-          for (const { points } of layout.cables) {
-            expect(points.some((p) => holds(rect, p))).toBe(false);
-          }
+    forAll(anyLayoutIndex, anyView, (index, view) => {
+      const { whole, plates } = platesAt(index);
+      const layout = zoomedLayout(whole, view);
+      const carried = carriedPlates(plates, 'nariman-point', whole, layout);
+      const settled = settledPlates(layout, carried, 'nariman-point', ['bkc'], [button]);
+      const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
+      const rects = settled.chips.map(({ rect }) => rect);
+      for (const rect of rects) {
+        expect(contains(frame, rect)).toBe(true);
+        for (const other of [...obstaclesOf(layout, ['bkc']), button]) {
+          expect(overlaps(rect, other)).toBe(false);
         }
-        for (const { chip } of settled.chips) {
-          const seen = layout.cables
-            .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
-            .flatMap(({ points }) => points)
-            .some((p) => holds(frame, p));
-          expect(seen || chip.hosts.some((host) => holds(frame, layout.nodes[host] ?? frame))).toBe(
-            true,
-          );
+        expect(rects.filter((other) => overlaps(other, rect))).toHaveLength(1);
+        for (const { points } of layout.cables) {
+          expect(points.some((p) => holds(rect, p))).toBe(false);
         }
-      }),
-    );
+      }
+      for (const { chip } of settled.chips) {
+        const seen = layout.cables
+          .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
+          .flatMap(({ points }) => points)
+          .some((p) => holds(frame, p));
+        expect(seen || chip.hosts.some((host) => holds(frame, layout.nodes[host] ?? frame))).toBe(
+          true,
+        );
+      }
+    });
   });
 
   test('keep their original positions at scale 1', () => {
@@ -379,34 +358,30 @@ describe('partition labels', () => {
 
 describe('keyboard focus on a zoomed map', () => {
   test('pans a value label into view from anywhere', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
-        const whole = layoutAt(index);
-        const layout = zoomedLayout(whole, view);
-        const rect = layout.signs.find((sign) => sign.host === host)?.rect;
-        if (!rect) throw new Error('no sign');
-        const off = panIntoViewport(layout, rect);
-        const next = off ? panned(view, off.x / layout.width, off.y / layout.height) : view;
-        const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;
-        const frame = grown({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);
-        expect(now && contains(frame, now)).toBe(true);
-      }),
-    );
+    forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
+      const whole = layoutAt(index);
+      const layout = zoomedLayout(whole, view);
+      const rect = layout.signs.find((sign) => sign.host === host)?.rect;
+      if (!rect) throw new Error('no sign');
+      const off = panIntoViewport(layout, rect);
+      const next = off ? panned(view, off.x / layout.width, off.y / layout.height) : view;
+      const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;
+      const frame = grown({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);
+      expect(now && contains(frame, now)).toBe(true);
+    });
   });
 
   test('anchors a focused cable’s action on the visible part of the cable', () => {
-    fc.assert(
-      fc.property(anyLayoutIndex, anyView, (index, view) => {
-        const whole = layoutAt(index);
-        const layout = zoomedLayout(whole, view);
-        const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
-        for (const cable of layout.cables) {
-          const places = Array.from({ length: 49 }, (_, i) => pointOnCable(cable, 20 + 20 * i));
-          if (!places.some((p) => holds(frame, p))) continue;
-          expect(holds(frame, pointOnCable(cable, shownPlace(layout, cable)))).toBe(true);
-        }
-        for (const cable of whole.cables) expect(shownPlace(whole, cable)).toBe(500);
-      }),
-    );
+    forAll(anyLayoutIndex, anyView, (index, view) => {
+      const whole = layoutAt(index);
+      const layout = zoomedLayout(whole, view);
+      const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
+      for (const cable of layout.cables) {
+        const places = Array.from({ length: 49 }, (_, i) => pointOnCable(cable, 20 + 20 * i));
+        if (!places.some((p) => holds(frame, p))) continue;
+        expect(holds(frame, pointOnCable(cable, shownPlace(layout, cable)))).toBe(true);
+      }
+      for (const cable of whole.cables) expect(shownPlace(whole, cable)).toBe(500);
+    });
   });
 });

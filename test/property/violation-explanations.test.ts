@@ -22,6 +22,7 @@ import { runOf, simulated } from '../engine/runs.ts';
 import { historyFrom, linearizable } from './checker-oracle.ts';
 import { historyOf } from './history-records.ts';
 import { litmus } from './litmus.ts';
+import { forAll } from '../for-all.ts';
 
 /** Converts events to recorded operations. Returns null for a thin-air read, which no cycle explains. */
 function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null {
@@ -66,18 +67,15 @@ test('an ordering cycle is found if and only if the history is not linearizable'
   let broken = 0;
   let whole = 0;
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 20, maxLength: 110, size: 'max' });
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const events = historyFrom(ns, { lies: 8, kinds });
-      const told = recordedBy(events);
-      if (!told) return;
-      const circle = orderingCycleOf('update-register', INITIAL, told, 0);
-      expect(circle.length === 0).toBe(linearizable(events));
-      if (circle.length > 0) broken++;
-      else whole++;
-    }),
-    { numRuns: 3000 },
-  );
+  forAll(3000, numbers, (ns) => {
+    const events = historyFrom(ns, { lies: 8, kinds });
+    const told = recordedBy(events);
+    if (!told) return;
+    const circle = orderingCycleOf('update-register', INITIAL, told, 0);
+    expect(circle.length === 0).toBe(linearizable(events));
+    if (circle.length > 0) broken++;
+    else whole++;
+  });
   expect(Math.min(broken, whole)).toBeGreaterThan(100);
 });
 
@@ -109,27 +107,24 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
 test('explanations of random violations are true of their histories', () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
-  fc.assert(
-    fc.property(numbers, (ns) => {
-      const history = historyOf(ns);
-      const recordOf = history.operation.bind(history);
-      const checker = new LinearizabilityChecker();
-      for (const event of eventsOf(history.records)) {
-        const violation = checker.push(event);
-        if (!violation) continue;
-        const { operations, contradiction } = explainViolation(violation, recordOf);
-        if (!contradiction) {
-          expect(operations).toEqual(violation.operations);
-          continue;
-        }
-        expect(violation.kind).not.toBe('thin-air');
-        told[violation.kind as keyof typeof told]++;
-        const all = operations.map((id) => recordOf(id)!);
-        expectTrue(contradiction, all);
+  forAll(500, numbers, (ns) => {
+    const history = historyOf(ns);
+    const recordOf = history.operation.bind(history);
+    const checker = new LinearizabilityChecker();
+    for (const event of eventsOf(history.records)) {
+      const violation = checker.push(event);
+      if (!violation) continue;
+      const { operations, contradiction } = explainViolation(violation, recordOf);
+      if (!contradiction) {
+        expect(operations).toEqual(violation.operations);
+        continue;
       }
-    }),
-    { numRuns: 500 },
-  );
+      expect(violation.kind).not.toBe('thin-air');
+      told[violation.kind as keyof typeof told]++;
+      const all = operations.map((id) => recordOf(id)!);
+      expectTrue(contradiction, all);
+    }
+  });
   expect(Math.min(...Object.values(told))).toBeGreaterThan(5);
 });
 

@@ -8,6 +8,7 @@ import type {
   WeakModelTransaction,
 } from '../../src/engine/checker/weak/transactions.ts';
 import { oracleHolds } from './weak-oracle.ts';
+import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 20_000 : 1000;
 const MODELS: readonly WeakModel[] = [
@@ -77,23 +78,20 @@ describe.each([
 ] as const)('%s', (_, accesses, models) => {
   test.each(models)('the %s verdict matches the brute-force oracle', (model) => {
     const seen = { ok: 0, violated: 0 };
-    fc.assert(
-      fc.property(draws(accesses), (drawn) => {
-        const transactions = transactionsFrom(drawn, accesses === 1);
-        const { verdict, proof } = new WeakModels(transactions).judge(model);
-        expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
-        seen[verdict as 'ok' | 'violated']++;
-        if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
-        const { operations } = proof;
-        const judged = (left: readonly number[]): unknown =>
-          new WeakModels(subHistory(transactions, left)).judge(model).verdict;
-        expect(judged(operations)).toBe('violated');
-        for (const each of operations) {
-          expect(judged(operations.filter((other) => other !== each))).toBe('ok');
-        }
-      }),
-      { numRuns: RUNS },
-    );
+    forAll(RUNS, draws(accesses), (drawn) => {
+      const transactions = transactionsFrom(drawn, accesses === 1);
+      const { verdict, proof } = new WeakModels(transactions).judge(model);
+      expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
+      seen[verdict as 'ok' | 'violated']++;
+      if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
+      const { operations } = proof;
+      const judged = (left: readonly number[]): unknown =>
+        new WeakModels(subHistory(transactions, left)).judge(model).verdict;
+      expect(judged(operations)).toBe('violated');
+      for (const each of operations) {
+        expect(judged(operations.filter((other) => other !== each))).toBe('ok');
+      }
+    });
     expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
   });
 });

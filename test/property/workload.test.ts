@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ClientOut } from '../../src/engine/kernel/ports.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Reply, Request } from '../../src/engine/model.ts';
@@ -7,9 +7,7 @@ import { amountOf, operationId } from '../../src/engine/model.ts';
 import { SimulatedClients } from '../../src/engine/workload/clients.ts';
 import type { ClientConfig } from '../../src/engine/workload/clients.ts';
 import type { OpenLoop } from '../../src/engine/workload/schedule.ts';
-
-// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
-vi.setConfig({ testTimeout: 60_000 });
+import { forAll } from '../for-all.ts';
 
 const CROWD: OpenLoop = {
   gapMin: 300_000,
@@ -278,28 +276,26 @@ test('a client has at most one open operation, under any requests and replies', 
     minLength: 1,
     maxLength: 20,
   });
-  fc.assert(
-    fc.property(answers, fc.array(fc.nat(5_000_000), { maxLength: 10 }), (list, acts) => {
-      let turn = 0;
-      const harness = new ClientHarness([{ ...CLIENT, retries: 2, workload: CROWD }], () => {
-        const { after, outcome } = list[turn++ % list.length]!;
-        const known = outcomes[outcome];
-        return known ? { after, reply: { outcome: known, answeredBy: [1] } } : null;
-      });
-      for (const at of acts) harness.act(at, 0, { kind: 'check', key: 'wallet' });
-      const records = harness.runUntil(5_000_000);
-      records.forEach((record, i) => {
-        const next = records[i + 1];
-        expect(record.outcome === null).toBe(record.id === harness.clients.openOperation(0));
-        if (record.outcome === null) return expect(next).toBeUndefined();
-        expect(record.finishedAt).toBeLessThanOrEqual(record.deadline);
-        if (!next) return undefined;
-        expect(next.invokedIndex).toBeGreaterThan(record.finishedIndex);
-        expect(next.process !== record.process).toBe(record.outcome === 'unknown');
-        return undefined;
-      });
-    }),
-  );
+  forAll(answers, fc.array(fc.nat(5_000_000), { maxLength: 10 }), (list, acts) => {
+    let turn = 0;
+    const harness = new ClientHarness([{ ...CLIENT, retries: 2, workload: CROWD }], () => {
+      const { after, outcome } = list[turn++ % list.length]!;
+      const known = outcomes[outcome];
+      return known ? { after, reply: { outcome: known, answeredBy: [1] } } : null;
+    });
+    for (const at of acts) harness.act(at, 0, { kind: 'check', key: 'wallet' });
+    const records = harness.runUntil(5_000_000);
+    records.forEach((record, i) => {
+      const next = records[i + 1];
+      expect(record.outcome === null).toBe(record.id === harness.clients.openOperation(0));
+      if (record.outcome === null) return expect(next).toBeUndefined();
+      expect(record.finishedAt).toBeLessThanOrEqual(record.deadline);
+      if (!next) return undefined;
+      expect(next.invokedIndex).toBeGreaterThan(record.finishedIndex);
+      expect(next.process !== record.process).toBe(record.outcome === 'unknown');
+      return undefined;
+    });
+  });
 });
 
 test('cloned clients are unaffected as the original continues', () => {

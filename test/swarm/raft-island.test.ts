@@ -2,14 +2,12 @@
  * Checks the guided intro's claims about Raft (its steps `agree` and `refused`) over many seeds of `mumbai`: with
  * South Mumbai partitioned, requests fail definitely in the south and commit in the north.
  */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { ClientRequest } from '../../src/engine/scenario/types.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;

@@ -1,0 +1,14 @@
+import * as fc from 'fast-check';
+
+type Property<Values extends [unknown, ...unknown[]]> = Parameters<typeof fc.property<Values>>;
+
+/** Asserts a property of generated values. A leading number replaces fast-check's 100 runs. */
+export function forAll<Values extends [unknown, ...unknown[]]>(...property: Property<Values>): void;
+export function forAll<Values extends [unknown, ...unknown[]]>(
+  runs: number,
+  ...property: Property<Values>
+): void;
+export function forAll(...args: unknown[]): void {
+  const parameters = typeof args[0] === 'number' ? { numRuns: args.shift() as number } : {};
+  fc.assert(fc.property(...(args as Property<[unknown]>)), parameters);
+}
