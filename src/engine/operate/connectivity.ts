@@ -63,9 +63,11 @@ export class Connectivity implements Observer {
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 
-  /** Since when `holds` has been true without a break; null if it is not true now. */
-  since(holds: (epoch: Epoch) => boolean): Micros | null {
-    return this.epochs[this.epochs.findLastIndex((epoch) => !holds(epoch)) + 1]?.since ?? null;
+  /** The start of the latest unbroken period in which `holds`; null if none has lasted beyond `after`. */
+  lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
+    const last = this.epochs.findLastIndex(holds);
+    if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;
+    return this.epochs[this.epochs.findLastIndex((one, at) => at < last && !holds(one)) + 1]!.since;
   }
 
   /** True if `to` is live and a round trip from `from` is possible. */

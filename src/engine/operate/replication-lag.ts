@@ -1,6 +1,6 @@
 /** How far replicas are behind, in time. Each sample notes what every replica lacks, until it has caught up with that. */
 import { NO_HISTORY, dominates } from '../causality/version-vector.ts';
-import type { ReplicaView } from '../kernel/ports.ts';
+import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf, onSurvivingBranch } from '../measure/branches.ts';
 import { versionsOn } from '../measure/world.ts';
 import type { HeldVersion, Micros } from '../model.ts';
@@ -40,9 +40,19 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
   };
 }
 
-export class LagSampler {
-  private readonly targets = new Map<number, { protocol: string; list: Target[] }>();
-  private hintedSince = new Map<number, Micros>();
+export class LagSampler implements Observer {
+  /** By service and replica: what it lacks, oldest first. */
+  private readonly targets: Map<Slot, Target[]>[] = [];
+  private hintedSince = new Map<Slot, Micros>();
+
+  clone(): never {
+    throw new Error('lag is sampled for one run, and for no branch of it');
+  }
+
+  /** Log positions and stamps from before a change of protocol cannot be compared with those after it. */
+  switched(_now: Micros, service: number, protocol: object | null): void {
+    if (protocol) this.targets[service]?.clear();
+  }
 
   /** Returns the greatest lag among the running replicas of these services. */
   sample(now: Micros, services: readonly (readonly ReplicaView[])[]): Micros {
@@ -56,16 +66,13 @@ export class LagSampler {
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );
+      const targets = (this.targets[running[0]!.service] ??= new Map<Slot, Target[]>());
       for (const replica of running) {
-        const { slot, protocol, id } = replica;
-        const before = this.targets.get(slot);
-        const all = [
-          ...(before?.protocol === protocol.name ? before.list : []),
-          { since: now, isReached },
-        ];
+        const { slot, id } = replica;
+        const all = [...(targets.get(slot) ?? []), { since: now, isReached }];
         const first = all.findIndex((target) => !target.isReached(replica));
         const list = first < 0 ? [] : all.slice(first);
-        this.targets.set(slot, { protocol: protocol.name, list });
+        targets.set(slot, list);
         if (hinted.has(id)) hintedSince.set(slot, this.hintedSince.get(slot) ?? now);
         oldest = Math.min(oldest, list[0]?.since ?? now, hintedSince.get(slot) ?? now);
       }

@@ -1,7 +1,7 @@
 /** Who suspects whom, from what the replicas themselves report, and whether they were right. */
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
-import type { Micros } from '../model.ts';
-import type { Connectivity, Epoch } from './connectivity.ts';
+import type { Input, Micros, ProtocolTypes } from '../model.ts';
+import type { Connectivity } from './connectivity.ts';
 
 export interface Suspicion {
   readonly by: Slot;
@@ -11,55 +11,65 @@ export interface Suspicion {
   until: Micros | null;
   /** When the fault behind it began; null if there was none, so the suspicion is false. */
   readonly faultSince: Micros | null;
-  /** A suspicion about leadership ends when its replica hears any leader. */
-  readonly ofLeadership: boolean;
 }
 
 interface Note {
   readonly kind: string;
   readonly replica?: number;
-  readonly leader?: number;
   readonly why?: string;
 }
+
+/** A follower restarts its election timer on these, unless their term is old. */
+const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
   readonly all: Suspicion[] = [];
   private readonly open: Suspicion[][];
   private readonly connectivity: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
-  /** By replica: the leader that it has dropped because of a message, until it hears a leader again. */
-  private readonly dropped = new Map<Slot, Slot>();
-  private latest: Flight | null = null;
+  /** By replica: the leader that it last followed, until it suspects that one. */
+  private readonly followed = new Map<Slot, Slot>();
+  /** By receiver and sender: when the newest sign of life was sent. */
+  private readonly heard: Micros[][];
 
   constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
     this.connectivity = connectivity;
     this.replicas = replicas;
     this.open = connectivity.world.slots.map(() => []);
+    this.heard = connectivity.world.slots.map(() => []);
   }
 
   clone(): never {
     throw new Error('suspicions are recorded for one run, and for no branch of it');
   }
 
-  noted(now: Micros, by: Slot, { kind, replica, leader, why }: Note): void {
-    if (kind === 'suspected') this.begin(now, by, this.peer(by, replica!), false);
+  noted(now: Micros, by: Slot, { kind, replica, why }: Note): void {
+    if (kind === 'suspected') this.begin(now, by, this.peer(by, replica!));
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
-    else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null, true);
+    else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    else if (kind === 'lost-leader' || kind.endsWith('-candidate')) {
-      if (leader !== undefined) this.dropped.set(by, this.peer(by, leader));
-      // A higher term or a handover also ends a leadership. Only a timeout is a suspicion.
-      const isTimeout = this.latest?.to !== by || this.latest.dueAt !== now;
-      if (isTimeout && this.dropped.has(by)) this.begin(now, by, this.dropped.get(by)!, true);
-    }
   }
 
-  delivered(flight: Flight): void {
-    const { from, to, dueAt } = (this.latest = flight);
-    if (to < 0 || from < 0 || !(this.open[to]![0]?.ofLeadership || this.dropped.has(to))) return;
-    const { state, protocol, service } = this.replicas()[from]!;
-    const isOfLeader = state && protocol.facts(state).role === 'leader';
-    if (isOfLeader && service === this.replicas()[to]!.service) this.end(dueAt, to);
+  stepped(now: Micros, by: Slot, input: Input<ProtocolTypes>): void {
+    if (input.kind === 'timeout' && input.timer === 'election' && this.followed.has(by))
+      this.begin(now, by, this.followed.get(by)!);
+    if (input.kind !== 'deliver') return;
+    const { kind, term } = input.message as { kind: string; term?: number };
+    if (!FROM_LEADER.has(kind)) return;
+    const { protocol, state } = this.replicas()[by]!;
+    if (term !== protocol.facts(state!).term) return;
+    this.end(now, by);
+    this.followed.set(by, this.peer(by, input.from));
+  }
+
+  delivered({ from, to, kind, sentAt }: Flight): void {
+    if (to < 0 || from < 0) return;
+    // Under Raft, a vote is no sign that a leadership is alive.
+    const isSign =
+      FROM_LEADER.has(kind) ||
+      kind === 'append-entries-reply' ||
+      this.replicas()[to]!.protocol.agreesBy !== 'log';
+    if (isSign) this.heard[to]![from] = Math.max(sentAt, this.heard[to]![from] ?? 0);
   }
 
   crashed(now: Micros, slot: Slot): void {
@@ -76,26 +86,44 @@ export class Suspicions implements Observer {
     return services[slots[slot]!.service]!.slots[replica]!;
   }
 
-  private begin(since: Micros, by: Slot, of: Slot | null, ofLeadership: boolean): void {
+  /** The fault may be over by now: a leader that restarts at once is still rightly given up. */
+  private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
-    const peers = connectivity.world.services[connectivity.world.slots[by]!.service]!.slots;
-    // A leader that has lost its majority is rightly given up, even by those who can reach it.
-    const isDeposed = (epoch: Epoch, leader: Slot): boolean =>
-      !epoch.leaders.includes(leader) &&
-      peers.some((peer) => !connectivity.reaches(epoch, leader, peer));
-    const faultSince = connectivity.since(
-      (epoch) =>
-        (of !== null && !connectivity.reaches(epoch, by, of)) ||
-        (ofLeadership && isDeposed(epoch, of ?? by)),
+    const silentSince = this.heard[by]![of] ?? 0;
+    const own = connectivity.lastBegan(
+      (epoch) => !connectivity.reaches(epoch, by, of),
+      silentSince,
     );
-    const suspicion = { by, of, since, until: null, faultSince, ofLeadership };
-    this.dropped.delete(by);
+    if (own !== null || !this.followed.has(by)) return own;
+    // So is a leader that has lost its majority, even by those who can reach it.
+    const stepDown = this.all.findLast(
+      (one) => one.by === of && one.of === null && one.since >= silentSince,
+    );
+    return stepDown?.faultSince ?? null;
+  }
+
+  /** When faults left this leader without a majority; null if they did not. */
+  private majorityLostAt(by: Slot): Micros | null {
+    const { protocol, state, id: self } = this.replicas()[by]!;
+    const times = protocol.deciders(state!, '').groups.flatMap((voters) => {
+      const faults = voters
+        .flatMap((id) => (id === self ? [] : (this.faultOf(by, this.peer(by, id)) ?? [])))
+        .sort((a, b) => a - b);
+      return faults[Math.ceil(voters.length / 2) - 1] ?? [];
+    });
+    return times.length > 0 ? Math.min(...times) : null;
+  }
+
+  private begin(since: Micros, by: Slot, of: Slot | null): void {
+    const faultSince = of === null ? this.majorityLostAt(by) : this.faultOf(by, of);
+    const suspicion = { by, of, since, until: null, faultSince };
+    this.followed.delete(by);
     this.all.push(suspicion);
     this.open[by]!.push(suspicion);
   }
 
   private end(now: Micros, by: Slot, ends: (one: Suspicion) => boolean = () => true): void {
-    this.dropped.delete(by);
+    this.followed.delete(by);
     for (const one of this.open[by]!) if (ends(one)) one.until = Math.max(now, one.since);
     this.open[by] = this.open[by]!.filter(({ until }) => until === null);
   }

@@ -51,8 +51,8 @@ export class Watch {
         this.evidence = new Evidence(this.connectivity);
         this.leadership = new LeadershipMeter(world, replicas);
         this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
-        const { connectivity, suspicions, evidence, leadership, audit } = this;
-        return [connectivity, suspicions, evidence, leadership, ...(audit ? [audit] : [])];
+        const { connectivity, suspicions, evidence, leadership, lag, audit } = this;
+        return [connectivity, suspicions, evidence, leadership, lag, ...(audit ? [audit] : [])];
       },
     });
   }

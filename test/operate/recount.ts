@@ -1,0 +1,245 @@
+/**
+ * Recounts a run's alerts by the definitions in src/engine/operate/README.md, with none of that folder's code.
+ * Operate listens to notes and messages; this reads the replicas' own variables after every step.
+ */
+import { createSimulation } from '../../src/engine/index.ts';
+import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
+import type { AlertName, Thresholds } from '../../src/engine/internal.ts';
+import type { Flight, Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
+import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
+import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
+import { SECOND } from '../engine/runs.ts';
+
+const TICK = SECOND / 10;
+
+export interface RecountedAlert {
+  readonly name: AlertName;
+  readonly raised: number;
+  cleared: number | null;
+  isTrue: boolean;
+}
+
+interface Suspicion {
+  readonly by: number;
+  readonly of: number | 'majority';
+  readonly since: number;
+  readonly isTrue: boolean;
+  until: number;
+}
+
+const isRaft = ({ protocol }: ReplicaView): boolean => protocol.name === 'raft';
+
+/** Keeps, for each ordered pair of replicas, the last moment at which the first could not reach the second. */
+function faultLog(simulation: () => Simulation) {
+  const faultyUntil = new Map<string, number>();
+  const cut = new Set<number>();
+  const parted = new Set<string>();
+  const changed = (now: number): void => {
+    const { scenario, replicas } = simulation();
+    const links = scenario.fibres.filter((_, at) => !cut.has(at));
+    for (const by of replicas) {
+      const sites = new Set([scenario.hosts[by.host]!.site]);
+      for (const site of sites)
+        for (const { a, b } of links) if (a === site || b === site) sites.add(a).add(b);
+      for (const of of replicas) {
+        const pairs = [`${by.host},${of.host}`, `${of.host},${by.host}`];
+        const isFaulty =
+          !of.up ||
+          of.paused ||
+          !sites.has(scenario.hosts[of.host]!.site) ||
+          pairs.some((pair) => parted.has(`block ${pair}`) || parted.has(`hold ${pair}`));
+        const pair = `${by.slot} ${of.slot}`;
+        if (isFaulty) faultyUntil.set(pair, Infinity);
+        else if (faultyUntil.get(pair) === Infinity) faultyUntil.set(pair, now);
+      }
+    }
+  };
+  const observer: Observer = {
+    clone: () => observer,
+    crashed: changed,
+    restarted: changed,
+    paused: changed,
+    resumed: changed,
+    cutChanged(now, fibre, isCut) {
+      cut[isCut ? 'add' : 'delete'](fibre);
+      changed(now);
+    },
+    pairChanged(now, fault, pair, isOn) {
+      parted[isOn ? 'add' : 'delete'](`${fault} ${pair.join()}`);
+      changed(now);
+    },
+  };
+  return { observer, faultyUntil };
+}
+
+function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<string, number>) {
+  const all: Suspicion[] = [];
+  /** By pair: when the newest sign of life that the first has had from the second was sent. */
+  const heard = new Map<string, number>();
+  /** By Raft replica: the last leader that it knew, itself included. */
+  const known = new Map<number, number>();
+  const openAt = (by: number) => all.filter((one) => one.by === by && one.until === Infinity);
+  const forget = (now: number, by: number): void => {
+    for (const one of openAt(by)) one.until = now;
+    known.delete(by);
+  };
+  const silentSince = (by: number, of: number): number => heard.get(`${by} ${of}`) ?? 0;
+  const wasFaulty = (by: number, of: number): boolean =>
+    (faultyUntil.get(`${by} ${of}`) ?? -1) > silentSince(by, of);
+
+  function afterDynamoStep(now: number, by: number, { suspected }: DynamoState): void {
+    const open = openAt(by);
+    for (const one of open) if (!suspected.has(one.of as number)) one.until = now;
+    for (const of of suspected)
+      if (!open.some((one) => one.of === of))
+        all.push({ by, of, since: now, until: Infinity, isTrue: wasFaulty(by, of) });
+  }
+
+  const wasLeading = new Set<number>();
+  function afterRaftStep(now: number, by: number, state: RaftState, isTimeout: boolean): void {
+    const of = known.get(by);
+    if (isTimeout && of === by && wasLeading.has(by)) {
+      const isTrue = state.configuration.groups.some(
+        (voters) =>
+          2 * voters.filter((id) => id === by || !wasFaulty(by, id)).length <= voters.length,
+      );
+      all.push({ by, of: 'majority', since: now, until: Infinity, isTrue });
+    } else if (isTimeout && of !== undefined && of !== by) {
+      const lostMajority = all.some(
+        (one) =>
+          one.by === of && one.of === 'majority' && one.isTrue && one.since >= silentSince(by, of),
+      );
+      all.push({ by, of, since: now, until: Infinity, isTrue: wasFaulty(by, of) || lostMajority });
+    }
+    if (isTimeout) known.delete(by);
+    wasLeading[state.role.kind === 'leader' ? 'add' : 'delete'](by);
+    if (state.leader === null) return;
+    forget(now, by);
+    known.set(by, state.leader);
+  }
+
+  const observer: Observer = {
+    clone: () => observer,
+    delivered({ from, to, kind, sentAt }: Flight) {
+      if (from < 0 || to < 0) return;
+      if (isRaft(simulation().replicas[to]!) && !/^(append-entries|install-snapshot)/.test(kind))
+        return;
+      heard.set(`${to} ${from}`, Math.max(sentAt, silentSince(to, from)));
+    },
+    stepped(now, slot, input) {
+      // Replicas first step while the simulation is being created.
+      if (now === 0) return;
+      const replica = simulation().replicas[slot]!;
+      const isTimeout = input.kind === 'timeout' && input.timer === 'election';
+      if (isRaft(replica)) afterRaftStep(now, slot, replica.state as RaftState, isTimeout);
+      else afterDynamoStep(now, slot, replica.state as DynamoState);
+    },
+    crashed: forget,
+    switched(now, _service, protocol) {
+      if (protocol) for (const { slot } of simulation().replicas) forget(now, slot);
+    },
+  };
+  return { observer, all };
+}
+
+/** What the running replicas hold: a log position under Raft, and else a stamp for each key. `era` counts changes of protocol. */
+function snapshotOf(simulation: Simulation, era: number) {
+  const running = simulation.replicas.filter(({ state, outdated }) => state && !outdated);
+  const holdings = (running.length > 1 ? running : []).map((replica) => {
+    const { slot, protocol, state } = replica;
+    const held: [key: string, rank: readonly [number, number]][] = isRaft(replica)
+      ? [['log', [(state as RaftState).lastApplied, 0]]]
+      : protocol.versions(state!).map(({ key, stamp }) => [key, stamp]);
+    const isHinted = running.some((other) =>
+      other.protocol.hintsFor(other.state!).some(({ owner }) => owner === slot),
+    );
+    return [slot, { held: new Map(held), isHinted }] as const;
+  });
+  const owners = (key: string): number[] =>
+    running.filter((one) => one.protocol.responsible(one.state!, key)).map(({ slot }) => slot);
+  const all = holdings.flatMap(([, { held }]) => [...held]);
+  return {
+    era,
+    replicas: new Map(holdings),
+    versions: all.map(([key, rank]) => ({ key, rank, owners: owners(key) })),
+  };
+}
+
+/** The greatest lag at the last of these snapshots, which are a second apart. */
+function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
+  const now = past.at(-1)!;
+  const oldest = past.findIndex((then, second) => {
+    const since = past.slice(second);
+    return [...now.replicas.keys()].some(
+      (slot) =>
+        since.every(({ replicas }) => replicas.get(slot)?.isHinted) ||
+        then.versions.some(
+          ({ key, rank, owners }) =>
+            then.era === now.era &&
+            owners.includes(slot) &&
+            since.every(({ replicas }) => {
+              const own = replicas.get(slot)?.held.get(key);
+              return !own || (own[0] - rank[0] || own[1] - rank[1]) < 0;
+            }),
+        ),
+    );
+  });
+  return oldest < 0 ? 0 : (past.length - 1 - oldest) * SECOND;
+}
+
+/** For a run of one service under Raft or Dynamo, whose keys hold registers. */
+export function recount(run: Run, until: number, limits: Thresholds) {
+  const faults = faultLog(() => simulation);
+  const suspicions = suspicionLog(() => simulation, faults.faultyUntil);
+  let era = 0;
+  const eras: Observer = {
+    clone: () => eras,
+    switched: (_now, _service, to) => void (to && era++),
+  };
+  const simulation: Simulation = createSimulation(run, {
+    chronicle: false,
+    observers: () => [faults.observer, suspicions.observer, eras],
+  });
+  const snapshots: ReturnType<typeof snapshotOf>[] = [];
+  const seconds = Array.from({ length: until / SECOND + 1 }, (_, second) => {
+    simulation.runUntil(second * SECOND);
+    snapshots.push(snapshotOf(simulation, era));
+    return {
+      lag: lagAt(snapshots),
+      protocol: simulation.mode('main') === 'cp' ? 'raft' : 'dynamo',
+    };
+  });
+  const secondOf = (time: number) => seconds[Math.floor(time / SECOND)]!;
+  const { violations } = simulation.measures();
+  const isRecent = (at: number, time: number): boolean => at <= time && at > time - limits.window;
+  const shareOf = (all: readonly OperationRecord[], outcomes: string[]) => (time: number) => {
+    const recent = all.filter((one) => one.outcome !== null && isRecent(one.finishedAt, time));
+    return recent.filter(({ outcome }) => outcomes.includes(outcome!)).length / recent.length;
+  };
+  const suspectedAt = (time: number): Suspicion[] =>
+    suspicions.all.filter(
+      (one) => one.since <= time && (one.until > time || one.since > time - TICK),
+    );
+  const { history } = simulation;
+  const signals: Record<AlertName, (time: number) => number> = {
+    suspicion: (time) => suspectedAt(time).length,
+    lag: (time) => secondOf(time).lag,
+    violation: (time) => violations.filter((one) => isRecent(one.time, time)).length,
+    refusedWrites: shareOf(
+      history.filter(({ op }) => op.f !== 'read'),
+      ['failed'],
+    ),
+    errors: shareOf(history, ['failed', 'unknown']),
+  };
+  const alerts: RecountedAlert[] = [];
+  for (let time = TICK; time <= until; time += TICK) {
+    for (const name of Object.keys(signals) as AlertName[]) {
+      let open = alerts.find((one) => one.name === name && one.cleared === null);
+      if (signals[name](time) >= limits[name]) {
+        if (!open) alerts.push((open = { name, raised: time, cleared: null, isTrue: false }));
+        open.isTrue ||= name !== 'suspicion' || suspectedAt(time).some(({ isTrue }) => isTrue);
+      } else if (open) open.cleared = time;
+    }
+  }
+  return { alerts, protocolAt: (time: number): string => secondOf(time).protocol };
+}
