@@ -54,13 +54,16 @@ export function incidentJson(incident: Incident) {
 
 function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
   return {
-    causes: causes.map(({ first, last, ...rest }) => ({
+    causes: causes.map(({ operations, first, last, ...rest }) => ({
       ...rest,
+      count: operations.length,
       firstMs: inMs(first),
       lastMs: inMs(last),
     })),
-    sites: sites.map(({ longestOutage, ...rest }) => ({
+    sites: sites.map(({ unanswered, inconsistent, longestOutage, ...rest }) => ({
       ...rest,
+      unanswered: unanswered.length,
+      inconsistent: inconsistent.length,
       longestOutageMs: inMs(longestOutage),
     })),
     events: events.map(({ what, noticedAt }) => ({

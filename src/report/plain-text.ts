@@ -3,7 +3,7 @@ import { framed } from './report.ts';
 import type { Report, ReportElement, ReportNode } from './report.ts';
 
 const isBlock = (node: ReportNode): node is ReportElement =>
-  typeof node !== 'string' && !['b', 'strong', 'small', 'code'].includes(node.tag);
+  typeof node !== 'string' && !['b', 'strong', 'small', 'code', 'span'].includes(node.tag);
 
 const inline = (node: ReportNode): string =>
   typeof node === 'string'

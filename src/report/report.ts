@@ -5,6 +5,8 @@ export interface ReportElement {
   /** Spelled as in HTML. The page's content policy forbids `style`. */
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly ReportNode[];
+  /** The ids of the operations that it counts, which a panel can open. */
+  readonly counts?: readonly number[];
 }
 
 /** A string is always text, never markup. */

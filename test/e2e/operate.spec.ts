@@ -52,6 +52,25 @@ test('Operate shows the alerts of a partition, and prints its incident report wi
   await expect(panel).toBeHidden();
 });
 
+test('the dashboard opens a report that accounts for its figures, and a count opens its operations @prove', async ({
+  page,
+}) => {
+  const run = runOf('ap', { scenario: 'mumbai-island-cut', interventions: [] });
+  const simulation = replayed(run, 15_000_000);
+  const { violations, staleReads, lostWrites } = simulation.measures();
+  await openRun(page, run, 15_000_000);
+  await on.button({ page }, says.report.title).click();
+  const panel = on.panel({ page });
+  const totals = { violations: violations.length, staleReads, lostWrites: lostWrites.length };
+  await expect(panel).toContainText(says.report.overlap(totals));
+  const row = panel.getByRole('row', { name: says.classes['chosen-availability'].name });
+  const count = row.getByRole('button').first();
+  const n = Number(await count.textContent());
+  expect(n).toBeGreaterThan(staleReads);
+  await count.click();
+  await expect(panel).toContainText(words.operations.of({ n }));
+});
+
 test('a broken test of the battery opens its run @prove', async ({ page }) => {
   const settings = [{ path: 'strategy', value: 'hasty' }];
   await openRun(
@@ -72,11 +91,17 @@ test('a broken test of the battery opens its run @prove', async ({ page }) => {
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
-test('Break my system opens two payments that race under QUORUM @prove', async ({ page }) => {
-  await openRun(page, runOf('tunable', { interventions: [] }), 2_000_000);
-  await openOperate(page, 'break');
-  await press(page, says.break.start);
+test('Break my system opens two payments that race under QUORUM, and the battery keeps its results @prove', async ({
+  page,
+}) => {
+  const settings = [{ path: 'crowd.size', value: 10 }];
+  await openRun(page, runOf('tunable', { interventions: [], settings }), 2_000_000);
+  await openOperate(page, 'battery');
+  await press(page, says.battery.start);
   const panel = on.panel({ page });
+  await expect(panel).toContainText(says.checklist.title, SLOW);
+  await press(page, says.views.break);
+  await press(page, says.break.start);
   await expect(panel).toContainText(says.break.race({ who: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();
@@ -84,4 +109,6 @@ test('Break my system opens two payments that race under QUORUM @prove', async (
   const { run, playhead } = (await readShareLink(page)).link;
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'invoke']);
   expect(replayed(run, playhead).measures().violations).toMatchObject([{ kind: 'fork' }]);
+  await openOperate(page, 'battery');
+  await expect(panel).toContainText(says.checklist.title);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { wordingIn } from '../../src/cli/incident.ts';
 import { BUILT_IN } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import {
@@ -10,6 +11,7 @@ import {
   testsOf,
 } from '../../src/engine/internal.ts';
 import { planBattery } from '../../src/engine/operate/battery.ts';
+import { batteryRunText } from '../../src/report/operate/wording.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { ms, runOf, simulated } from '../engine/runs.ts';
@@ -90,6 +92,23 @@ describe('the battery', SLOW, () => {
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
     expect(all.map(({ verdict }) => verdict)).toEqual(['untested']);
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
+  });
+
+  test('does not pass the SLA of a system whose waiting room lets almost nobody in @prove', () => {
+    const plan = planBattery(runOf({ mode: 'ap' }));
+    const isolation = plan.cases.find((one) => one.test === 'isolation')!;
+    const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;
+    const run = { ...isolation.run, interventions: [closed] };
+    const incident = incidentIn({ run, until: ms(5000) })!;
+    expect(incident.kpis.availability).toBe(1);
+    const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
+    const { requests, waiting } = incident;
+    expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({
+      answer: 'no',
+      value: requests / (requests + waiting),
+    });
+    const w = wordingIn('en');
+    expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
   test('answers for capacity from a run at twice the load', () => {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { sidesOf, strandedSites } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
-import { isServed } from '../../src/engine/internal.ts';
+import { OUTAGE, incidentIn } from '../../src/engine/internal.ts';
 import type { Finding, BreakGoal } from '../../src/engine/internal.ts';
 import { searchForBreak } from '../../src/engine/operate/break.ts';
 import { en } from '../../src/i18n/operate/en.ts';
 import { findingLines } from '../../src/report/operate/wording.ts';
 import { linkTo } from '../../src/share/link-to.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { runOf, simulated } from '../engine/runs.ts';
+import { ms, runOf, simulated } from '../engine/runs.ts';
 
 const RUNS = process.env['PROVE'] ? 200 : 30;
 const search = (run: Partial<Run>, goal: BreakGoal) =>
@@ -61,13 +61,24 @@ describe('Break my system', { timeout: 600_000 }, () => {
       expect(found!.faults.map(({ kind }) => kind)).toEqual(
         Array(fewestLinks(simulation.scenario)).fill('cut'),
       );
-      expect(simulation.history.map(isServed)).toEqual([false, false]);
-      for (const { from, to } of found!.faults) expect(to - from).toBeLessThan(3_500_000);
-      // The cuts hold together, so the client would not have been answered between its two requests.
-      const overlap =
-        Math.min(...found!.faults.map(({ to }) => to)) -
-        Math.max(...found!.faults.map(({ from }) => from));
-      expect(overlap).toBeGreaterThan(1_000_000);
+      // What opens on the map has the whole outage, and the cuts that are its only cause.
+      const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
+        run: found!.run,
+        until: found!.moment,
+      })!;
+      expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
+      expect({ wrong, skipped }).toEqual({ wrong: requests, skipped: 0 });
+      expect(classes.outage + classes['chosen-consistency']).toBe(wrong);
+      const { from, to } = found!.faults[0]!;
+      for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
+      for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
+      // The cuts last no longer than it takes for the last request to fail.
+      const finished = simulation.history.map(({ finishedAt }) => finishedAt);
+      expect(to - Math.max(...finished)).toBeGreaterThan(0);
+      expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));
+      expect(simulation.history.at(-2)!.finishedAt - simulation.history[0]!.invokedAt).toBeLessThan(
+        OUTAGE,
+      );
     },
   );
 

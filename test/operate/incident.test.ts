@@ -187,9 +187,10 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
     ]);
     expect(wrong.size).toBeGreaterThan(10);
     expect(Object.values(incident.classes).reduce((a, b) => a + b)).toBe(wrong.size);
-    expect(incident.sites.reduce((sum, one) => sum + one.unanswered + one.inconsistent, 0)).toBe(
-      wrong.size,
-    );
+    const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
+    const ofSites = incident.sites.flatMap((one) => [...one.unanswered, ...one.inconsistent]);
+    expect(sorted(ofSites)).toEqual(sorted(wrong));
+    expect(sorted(incident.causes.flatMap(({ operations }) => operations))).toEqual(sorted(wrong));
     expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
   });
 

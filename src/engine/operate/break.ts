@@ -113,7 +113,10 @@ function drawRequests(
   // Protocols are most delicate just after a fault has begun, and around its repair.
   const times =
     goal === 'outage'
-      ? Array.from({ length: OUTAGE / RETRY + 1 }, (_, i) => from + (i + 1) * RETRY)
+      ? Array.from(
+          { length: Math.floor((span.to - from) / RETRY) },
+          (_, i) => from + GRAIN + i * RETRY,
+        )
       : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
   return times.flatMap((at) =>
     phones.map((phone) =>
@@ -131,7 +134,10 @@ function draw(
 ): Trial {
   const dice = new Dice(seed);
   const from = start + between(dice, FIRST, LAST_START);
-  const span = { from, to: from + (goal === 'outage' ? LONGEST : between(dice, SECOND, LONGEST)) };
+  const span = {
+    from,
+    to: goal === 'outage' ? start + END : from + between(dice, SECOND, LONGEST),
+  };
   const faults = drawFaults(dice, scenario, goal, span, most);
   return { seed, faults, requests: drawRequests(dice, scenario, goal, span) };
 }
@@ -143,37 +149,49 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
   outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
 };
 
+const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
+
 /**
- * Removes faults and requests one at a time, then moves each fault's ends together, for as long as `holds`.
- * An outage keeps its requests until the faults are final, or a gap in which nobody asked would count as one.
+ * Removes faults and requests one at a time, then shortens the faults, for as long as `reached` returns a report.
+ * In an outage the cuts begin and end together, and a phone keeps all its requests or none. Otherwise a gap in which
+ * nobody asked, or the failovers of two separate cuts, would count as one outage.
  */
-function shrunk(found: Trial, goal: BreakGoal, holds: (trial: Trial) => boolean): Trial {
+function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
-  const accepts = (change: Partial<Trial>): boolean => {
-    const smaller = { ...trial, ...change };
-    if (holds(smaller)) trial = smaller;
-    return trial === smaller;
+  const accepts = (change: Partial<Trial>, requests?: number): void => {
+    const incident = reached({ ...trial, ...change });
+    if (incident && incident.requests === (requests ?? incident.requests))
+      trial = { ...trial, ...change };
   };
-  const dropRequests = (): void => {
+  const dropRequests = (requests?: number): void => {
     for (let at = trial.requests.length; at-- > 0;)
-      accepts({ requests: trial.requests.toSpliced(at, 1) });
+      accepts({ requests: trial.requests.toSpliced(at, 1) }, requests);
+  };
+  const dropPhones = (): void => {
+    for (const client of new Set(trial.requests.map(clientOf)))
+      accepts({ requests: trial.requests.filter((one) => clientOf(one) !== client) });
+  };
+  const shorten = (isMoved: (at: number) => boolean, ends: readonly ('to' | 'from')[]): void => {
+    for (let step = 64 * GRAIN; step >= GRAIN; step /= 2) {
+      for (const end of ends) {
+        const faults = trial.faults.map((fault, at) =>
+          isMoved(at) ? { ...fault, [end]: fault[end] + (end === 'to' ? -step : step) } : fault,
+        );
+        if (faults.every(({ from, to }) => to > from)) accepts({ faults });
+      }
+    }
   };
   for (let before = null; before !== trial;) {
     before = trial;
     for (let at = trial.faults.length; at-- > 0;)
       accepts({ faults: trial.faults.toSpliced(at, 1) });
-    if (goal !== 'outage') dropRequests();
+    (goal === 'outage' ? dropPhones : dropRequests)();
   }
-  for (let at = 0; at < trial.faults.length; at++) {
-    for (let step = 32 * GRAIN; step >= GRAIN; step /= 2) {
-      for (const end of ['to', 'from'] as const) {
-        const fault = trial.faults[at]!;
-        const moved = { ...fault, [end]: fault[end] + (end === 'to' ? -step : step) };
-        if (moved.to > moved.from) accepts({ faults: trial.faults.with(at, moved) });
-      }
-    }
-  }
-  if (goal === 'outage') dropRequests();
+  if (goal === 'outage') {
+    shorten(() => true, ['to']);
+    // Removes the requests that were skipped, or had not finished.
+    dropRequests(reached(trial)!.requests);
+  } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
 }
 
@@ -194,7 +212,9 @@ export function* searchForBreak({
     resolvedWith(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
-  const until = start + END;
+  /** An outage must be complete before the repair, so that the map shows it together with its cause. */
+  const endOf = ({ faults }: Trial): Micros =>
+    Math.min(start + END, ...(goal === 'outage' ? faults.map(({ to }) => to - 1) : []));
   const runOf = ({ seed, faults, requests }: Trial): Run => ({
     ...base,
     seed,
@@ -202,28 +222,22 @@ export function* searchForBreak({
       (a, b) => a.at - b.at,
     ),
   });
-  const incidentIn = (trial: Trial): Incident =>
-    incidentOf(new Watch(runOf(trial)).runUntil(until));
   let hadRequests = false;
-  const holds = (trial: Trial): boolean => {
-    const incident = incidentIn(trial);
+  const reached = (trial: Trial): Incident | null => {
+    const incident = incidentOf(new Watch(runOf(trial)).runUntil(endOf(trial)));
     hadRequests ||= incident.requests > 0;
-    return REACHED[goal](incident);
+    return REACHED[goal](incident) ? incident : null;
   };
   let found: Finding | null = null;
   for (let tried = 1; tried <= runs; tried++) {
     const most: number = found ? found.faults.length - 1 : Infinity;
     const drawn = draw(scenario, goal, from + tried - 1, most, start);
-    if (holds(drawn)) {
-      const trial = shrunk(drawn, goal, holds);
+    if (reached(drawn)) {
+      const trial = shrunk(drawn, goal, reached);
       const { faults, requests } = trial;
-      const incident = incidentIn(trial);
-      const moments = {
-        violation: incident.firstViolation && incident.firstViolation.at + GRAIN,
-        'lost-write': null,
-        outage: Math.min(until, ...faults.map(({ to }) => to - 1)),
-      };
-      const moment = moments[goal] ?? until;
+      const [incident, until] = [reached(trial)!, endOf(trial)];
+      const shown = goal === 'violation' && incident.firstViolation;
+      const moment = shown ? shown.at + GRAIN : until;
       found = { run: runOf(trial), until, moment, faults, requests: requests.length, incident };
     }
     const isOver = tried === runs || found?.faults.length === 0;

@@ -2,7 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
-import type { Micros } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import { skippedIn } from '../scenario/skipped.ts';
@@ -23,7 +23,7 @@ import { Watch } from './watch.ts';
 export interface Cause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
-  count: number;
+  readonly operations: OperationId[];
   /** When the first of them was sent, and by whom. */
   readonly first: Micros;
   readonly client: string;
@@ -34,8 +34,8 @@ export interface Cause {
 export interface SiteImpact {
   readonly site: string;
   readonly requests: number;
-  readonly unanswered: number;
-  readonly inconsistent: number;
+  readonly unanswered: readonly OperationId[];
+  readonly inconsistent: readonly OperationId[];
   readonly longestOutage: Micros;
 }
 
@@ -66,7 +66,9 @@ export interface Incident {
   readonly broken: readonly string[];
   /** The scenario's invariants that were breached, guaranteed or not. */
   readonly breached: readonly InvariantResult[];
+  /** As the measures count them, so one request may be among both, and among the lost writes. */
   readonly violations: number;
+  readonly staleReads: number;
   /** The first violation: when it showed, and the clients whose answers prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
   /** All interventions but requests. A fault has the time of the first alert or suspicion that it explains. */
@@ -168,7 +170,7 @@ function causesOf(
     const cause = causes.get(`${kind} ${reason}`) ?? {
       class: kind,
       reason,
-      count: 0,
+      operations: [],
       first: one.invokedAt,
       client: scenario.clients[one.client]!.id,
       last: 0,
@@ -176,11 +178,11 @@ function causesOf(
     };
     const site = scenario.sites[one.place]!.id;
     if (!cause.sites.includes(site)) cause.sites.push(site);
-    cause.count++;
+    cause.operations.push(one.id);
     cause.last = Math.max(cause.last, one.finishedAt);
     causes.set(`${kind} ${reason}`, cause);
   }
-  return [...causes.values()].sort((a, b) => b.count - a.count);
+  return [...causes.values()].sort((a, b) => b.operations.length - a.operations.length);
 }
 
 export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
@@ -191,15 +193,16 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const { wrong, breached } = anomaliesOf(watch, measures);
   const causes = causesOf(watch, finished, wrong);
   const countOf = (kind: IncidentClass): number =>
-    causes.reduce((sum, one) => sum + (one.class === kind ? one.count : 0), 0);
+    causes.reduce((sum, one) => sum + (one.class === kind ? one.operations.length : 0), 0);
   const impactOn = (records: readonly OperationRecord[]) => ({
     requests: records.length,
-    unanswered: records.filter((one) => !isServed(one)).length,
-    inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).length,
+    unanswered: records.filter((one) => !isServed(one)).map(({ id }) => id),
+    inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).map(({ id }) => id),
     longestOutage: longestOutageOf(records),
   });
-  const { longestOutage, ...totals } = impactOn(finished);
-  const answered = totals.requests - totals.unanswered;
+  const { longestOutage, requests, ...all } = impactOn(finished);
+  const [unanswered, inconsistent] = [all.unanswered.length, all.inconsistent.length];
+  const answered = requests - unanswered;
   const alerts = alertsOf(watch, measures, thresholds);
   const events = eventsOf(watch, measures, alerts, thresholds.window);
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
@@ -212,8 +215,10 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
   return {
     at: now,
-    ...totals,
-    wrong: totals.unanswered + totals.inconsistent,
+    requests,
+    unanswered,
+    inconsistent,
+    wrong: unanswered + inconsistent,
     waiting: simulation.congestion.waiting,
     skipped: simulation.congestion.skipped + skippedIn(simulation).length,
     classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
@@ -223,7 +228,7 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
         site: id,
         ...impactOn(finished.filter(({ place }) => place === at)),
       }))
-      .filter(({ requests }) => requests > 0),
+      .filter((site) => site.requests > 0),
     broken: [
       ...new Set([
         ...breached.flatMap(({ name, promised }) => (promised ? [name] : [])),
@@ -232,13 +237,14 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     ],
     breached,
     violations: violations.length,
+    staleReads: measures.staleReads,
     firstViolation: firstViolationOf(watch, measures),
     events,
     suspicions: suspicionsOf(watch),
     alerts,
     kpis: {
-      availability: totals.requests > 0 ? answered / totals.requests : null,
-      consistentAnswers: answered > 0 ? 1 - totals.inconsistent / answered : null,
+      availability: requests > 0 ? answered / requests : null,
+      consistentAnswers: answered > 0 ? 1 - inconsistent / answered : null,
       timeToDetect: delays.length > 0 ? greatest(delays) : null,
       longestOutage,
       lostWrites: lostWrites.length,

@@ -86,11 +86,19 @@ export interface ChecklistAnswer {
   readonly limit: number;
 }
 
-/** The availability of the site that fared worst. */
-export const worstSiteOf = ({ sites }: Incident) =>
-  sites
-    .map(({ site, requests, unanswered }) => ({ site, share: 1 - unanswered / requests }))
-    .sort((a, b) => a.share - b.share)[0];
+/** Requests that the waiting room still holds when a run is over were not answered either. */
+export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
+  (requests - unanswered) / (requests + waiting || 1);
+
+/** The site that fared worst. Null stands for all sites, if the waiting room makes their total worse still. */
+export const worstSiteOf = (incident: Incident) =>
+  [
+    ...incident.sites.map(({ site, requests, unanswered }) => ({
+      site,
+      share: (requests - unanswered.length) / requests,
+    })),
+    { site: null, share: answeredShareOf(incident) },
+  ].sort((a, b) => a.share - b.share)[0]!;
 
 export function checklistOf(
   plan: BatteryPlan,
@@ -99,7 +107,9 @@ export function checklistOf(
 ): ChecklistAnswer[] {
   const of = (test: BatteryCase['test']): BatteryRun[] =>
     all.filter(
-      (one) => one.test === test && (one.incident.requests > 0 || one.verdict !== 'untested'),
+      (one) =>
+        one.test === test &&
+        (one.incident.requests + one.incident.waiting > 0 || one.verdict !== 'untested'),
     );
   /** A run without a value has failed. A broken guarantee fails whatever its value. */
   const ask = (
@@ -120,12 +130,12 @@ export function checklistOf(
   const [isolated, split] = [of('isolation'), of('split-brain')];
   const twice = of('load').filter(({ about }) => about[0] === '2');
   return [
-    ask('choice', isolated, (one) => worstSiteOf(one)?.share, targets.availability, -1),
+    ask('choice', isolated, (one) => worstSiteOf(one).share, targets.availability, -1),
     ask('consensus', of('leader-crash'), (one) => one.longestLeaderless, plan.deadline),
     ask('quorum', isolated, (one) => one.longestAvoidableOutage, targets.longestOutage),
     ask('detection', split, ({ kpis }) => kpis.timeToDetect, targets.timeToDetect),
     ask('conflicts', split, (one) => onceConverged(one, one.kpis.lostWrites), targets.lostWrites),
-    ask('capacity', twice, ({ kpis }) => kpis.availability, targets.availability, -1),
+    ask('capacity', twice, answeredShareOf, targets.availability, -1),
     ask('recovery', of('restart'), (one) => onceConverged(one, one.lostInCrashes), 0),
   ];
 }

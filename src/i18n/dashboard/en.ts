@@ -66,6 +66,7 @@ export const en = {
   partition: 'partition',
   showOperations: 'Show these operations.',
   compare: (p: { mode?: string }) => `${p.mode ?? 'Other mode'}, dashed`,
+  report: { short: 'Report', name: 'Incident report' },
   table: {
     open: 'Table',
     title: 'The charts as a table',

@@ -66,6 +66,7 @@ export const hiLatn: DashboardMessages = {
   partition: 'partition',
   showOperations: 'Yeh operations dikhaiye.',
   compare: (p) => `${p.mode ?? 'Doosra mode'}, dashed line`,
+  report: { short: 'Report', name: 'Incident report' },
   table: {
     open: 'Table',
     title: 'Charts, table ki shakl mein',

@@ -65,6 +65,7 @@ export const hi: DashboardMessages = {
   partition: 'partition',
   showOperations: 'ये ऑपरेशन दिखाइए।',
   compare: (p) => `${p.mode ?? 'दूसरा mode'}, डैश में`,
+  report: { short: 'रिपोर्ट', name: 'घटना की रिपोर्ट' },
   table: {
     open: 'टेबल',
     title: 'चार्ट, टेबल के रूप में',

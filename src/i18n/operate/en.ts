@@ -10,7 +10,7 @@ export const en = {
   stop: 'Stop',
   numberUpTo: (p: { most: number }) => `A number from 0 to ${count(p.most)}`,
   monitor: {
-    lead: 'Only what the machines can know. Cut a cable and watch them notice.',
+    lead: 'What an operator would see. Suspicions come from the replicas; the other alerts from their state and the clients’ history. Cut a cable and watch.',
     alerts: 'Alerts',
     quiet: 'quiet',
     raisedSince: (p: { at: string }) => `raised at ${p.at}`,
@@ -72,9 +72,12 @@ export const en = {
     harm: (p: { unanswered: number; inconsistent: number }) =>
       `${count(p.unanswered)} unanswered, ${count(p.inconsistent)} inconsistent`,
     mostly: (p: { kind: string; means: string }) =>
-      `The commonest cause is “${p.kind}”, which means: ${p.means}`,
+      `The commonest cause is “${p.kind}”. ${p.means}`,
     broken: (p: { names: string }) => `Guarantee broken: ${p.names}.`,
-    notPromised: (p: { names: string }) => `Breached, but not guaranteed: ${p.names}.`,
+    notPromised: (p: { names: string }) =>
+      `Did not hold, and this mode does not promise it: ${p.names}.`,
+    overlap: (p: { violations: number; staleReads: number; lostWrites: number }) =>
+      `In all, the run has ${plural(p.violations, 'violation')}, ${plural(p.staleReads, 'stale read')} and ${plural(p.lostWrites, 'lost write')}. One request can be several of these. The table counts it once: as a lost write or a stale read before a violation.`,
     why: 'Why',
     whyHeads: ['Class', 'Requests', 'Evidence'],
     total: 'All',
@@ -201,6 +204,7 @@ export const en = {
       monsoon: 'Monsoon',
     },
     cost: (p: { n: number; harm: string }) => `Of ${plural(p.n, 'request')}: ${p.harm}.`,
+    waiting: (p: { n: number }) => `Never let in by the waiting room: ${plural(p.n, 'request')}.`,
     everywhere: 'All links between places',
     verdicts: {
       kept: 'Kept',
@@ -270,9 +274,7 @@ export const en = {
     deaf: 'Hears nobody',
     race: (p: { who: string }) => `${p.who} write at the same time, from the same version.`,
     disagree: (p: { who: string }) => `No single order explains the answers to ${p.who}.`,
-    keptAsking:
-      'In the search, clients kept asking throughout. The replay keeps only the requests needed to show the outage.',
-    silenced: (p: { where: string }) => `Unanswered in: ${p.where}.`,
+    silenced: (p: { where: string; time: string }) => `No answer for ${p.time} in: ${p.where}.`,
     lost: (p: { who: string }) => `A confirmed write of ${p.who} is lost.`,
     allowed: 'This mode does not guarantee otherwise.',
   },

@@ -12,7 +12,7 @@ export const hiLatn: OperateMessages = {
   stop: 'Rokiye',
   numberUpTo: (p) => `0 se ${count(p.most)} tak ka number likhiye`,
   monitor: {
-    lead: 'Sirf wahi jo machines jaan sakti hain. Ek cable kaatiye aur dekhiye unko kab pata chalta hai.',
+    lead: 'Operator ko yahi dikhta hai. Shak replicas khud batate hain; baaki alerts unki state aur clients ki history se bante hain. Koi cable kaatkar dekhiye.',
     alerts: 'Alerts',
     quiet: 'shaant',
     raisedSince: (p) => `${p.at} se baj raha hai`,
@@ -69,9 +69,11 @@ export const hiLatn: OperateMessages = {
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,
     harm: (p) => `${count(p.unanswered)} bina jawab, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p) => `Sabse badi wajah “${p.kind}” hai, yaani: ${p.means}`,
+    mostly: (p) => `Sabse badi wajah “${p.kind}” hai. ${p.means}`,
     broken: (p) => `Yeh guarantee tooti: ${p.names}.`,
-    notPromised: (p) => `Yeh nahi nibha, par iski guarantee bhi nahi thi: ${p.names}.`,
+    notPromised: (p) => `Yeh nahi nibha, aur yeh mode iska vaada bhi nahi karta: ${p.names}.`,
+    overlap: (p) =>
+      `Poore run mein ${count(p.violations)} violation, ${count(p.staleReads)} stale read aur ${count(p.lostWrites)} lost write hain. Ek hi request inmein se kai mein aa sakti hai. Table use ek hi baar ginta hai: pehle lost write ya stale read mein, warna violation mein.`,
     why: 'Kyon hua',
     whyHeads: ['Wajah', 'Requests', 'Saboot'],
     total: 'Kul',
@@ -198,6 +200,7 @@ export const hiLatn: OperateMessages = {
       monsoon: 'Monsoon',
     },
     cost: (p) => `${count(p.n)} requests mein se: ${p.harm}.`,
+    waiting: (p) => `${count(p.n)} request waiting room se andar aa hi nahi paayi.`,
     everywhere: 'Jagahon ke beech ke saare links',
     verdicts: {
       kept: 'Nibhi',
@@ -267,9 +270,7 @@ export const hiLatn: OperateMessages = {
     deaf: 'Kisi ko sun nahi paata',
     race: (p) => `${p.who} ne ek hi time par, ek hi version se write kiya.`,
     disagree: (p) => `${p.who} ko mile jawab kisi ek kram se mel nahi khaate.`,
-    keptAsking:
-      'Search mein clients lagatar poochhte rahe. Replay mein sirf wahi requests hain jo outage dikhane ke liye chahiye.',
-    silenced: (p) => `Yahan jawab nahi milta: ${p.where}.`,
+    silenced: (p) => `Yahan ${p.time} tak jawab nahi milta: ${p.where}.`,
     lost: (p) => `${p.who} ka confirm ho chuka write kho jaata hai.`,
     allowed: 'Yeh mode isse bachane ki guarantee nahi deta.',
   },

@@ -30,27 +30,37 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
   );
 }
 
+const counted = (operations: readonly number[]): ReportElement => ({
+  ...el('span', count(operations.length)),
+  counts: operations,
+});
+
 export function causesOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes, reasons } = w.says;
-  const rows = INCIDENT_CLASSES.filter((kind) => incident.classes[kind] > 0).map((kind) => [
-    el('b', classes[kind].name),
-    count(incident.classes[kind]),
-    incident.causes
-      .filter((cause) => cause.class === kind)
-      .map(({ reason, count: n, first, last, sites }) => {
-        const span = report.span({ from: moment(first), to: moment(last) });
-        const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
-        return el('div', `${reasons[reason]} (${count(n)})`, where);
-      }),
-  ]);
-  const total = [el('b', report.total), count(incident.wrong), report.harm(incident)];
-  return section(report.why, table(report.whyHeads, [...rows, total]));
+  const { causes, violations, staleReads, kpis } = incident;
+  const sumOf = (some: typeof causes) => counted(some.flatMap(({ operations }) => operations));
+  const rows = INCIDENT_CLASSES.filter((kind) => incident.classes[kind] > 0).map((kind) => {
+    const own = causes.filter((cause) => cause.class === kind);
+    const evidence = own.map(({ reason, operations, first, last, sites }) => {
+      const span = report.span({ from: moment(first), to: moment(last) });
+      const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
+      return el('div', `${reasons[reason]} (`, counted(operations), ')', where);
+    });
+    return [el('b', classes[kind].name), sumOf(own), evidence];
+  });
+  const total = [el('b', report.total), sumOf(causes), report.harm(incident)];
+  const overlapping = { violations, staleReads, lostWrites: kpis.lostWrites! };
+  return section(
+    report.why,
+    table(report.whyHeads, [...rows, total]),
+    Math.max(...Object.values(overlapping)) > 0 && el('p.note', report.overlap(overlapping)),
+  );
 }
 
 export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   const rows = sites.map(({ site, requests, unanswered, inconsistent, longestOutage }) => [
     [w.name('place', site), el('small', ` ${unbroken(w.says.report.requests({ n: requests }))}`)],
-    ...[unanswered, inconsistent].map((n) => el(n > 0 ? 'td.bad' : 'td', count(n))),
+    ...[unanswered, inconsistent].map((ids) => el(ids.length > 0 ? 'td.bad' : 'td', counted(ids))),
     longestOutage > 0 ? duration(longestOutage) : '—',
   ]);
   return section(w.says.report.who, table(w.says.report.whoHeads, rows));

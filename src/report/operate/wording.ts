@@ -1,7 +1,7 @@
 /** The sentences about incidents, batteries and searches that the page and the command line share. */
 import { parseSetPath } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
-import { KPIS, repairsFault, worstSiteOf } from '../../engine/internal.ts';
+import { KPIS, answeredShareOf, repairsFault, worstSiteOf } from '../../engine/internal.ts';
 import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../engine/internal.ts';
 import type { ChecklistAnswer, BreakGoal, HostSuspicion } from '../../engine/internal.ts';
 import type { Incident, KpiName } from '../../engine/internal.ts';
@@ -88,6 +88,9 @@ export function adviceText({ says, name }: Wording, before: Incident, advice: Ad
   };
 }
 
+const waitingIn = ({ says }: Wording, { waiting: n }: Incident): string[] =>
+  n > 0 ? [says.battery.waiting({ n })] : [];
+
 export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun) {
   const { battery, report } = w.says;
   const places = about.map((id) => w.name('place', id));
@@ -100,7 +103,11 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
-    text: [...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0), cost].join(' '),
+    text: [
+      ...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0),
+      cost,
+      ...waitingIn(w, incident),
+    ].join(' '),
   };
 }
 
@@ -126,20 +133,21 @@ export function answerText(
   if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
   if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
   if (value === null) return name === 'detection' ? says.neverNoticed : says.neverConverged;
-  const site = name === 'choice' ? `${w.name('place', worstSiteOf(run.incident)!.site)}, ` : '';
+  const worst = name === 'choice' && worstSiteOf(run.incident).site;
+  const site = worst ? `${w.name('place', worst)}, ` : '';
   const loads = all
     .filter(({ test }) => test === 'load' && name === 'capacity')
-    .map(({ about, incident: { kpis, p99 } }) =>
+    .map(({ about, incident }) =>
       says.load({
         times: about[0]!,
-        share: percent(kpis.availability ?? 0),
-        p99: p99 === null ? '—' : duration(p99),
+        share: percent(answeredShareOf(incident)),
+        p99: incident.p99 === null ? '—' : duration(incident.p99),
       }),
     );
   const target = says.target({ limit: CHECKED[name](limit) });
-  return [`${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`, ...loads].join(
-    '; ',
-  );
+  const waiting = name === 'choice' || name === 'capacity' ? waitingIn(w, run.incident) : [];
+  const measured = `${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
+  return [measured, ...loads, ...waiting].join('; ');
 }
 
 export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
@@ -163,6 +171,7 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       : guaranteeLines(w, incident).at(-1),
     'lost-write': loser && says.lost({ who: w.name('person', loser.client) }),
     outage: says.silenced({
+      time: duration(kpis.longestOutage!),
       where: namesOf(
         w,
         'place',
@@ -179,7 +188,6 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
     }),
     effects[goal],
-    goal === 'outage' && faults.length > 0 && says.keptAsking,
     promise,
   ];
   return [...new Set(lines.filter((line) => typeof line === 'string'))];

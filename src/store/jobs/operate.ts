@@ -1,6 +1,7 @@
 /** The state of the Operate panel and its work in batch workers. Results outlast the panel; work stops with it. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
+import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
 import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
@@ -37,6 +38,31 @@ export interface OperateState {
   } | null;
   /** `goals` is in the order of `GOALS`. */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
+}
+
+/** True if both runs are of one system under the same settings, whatever their seeds and interventions. */
+const isSameSystem = (a: Run, b: Run): boolean =>
+  a.mode === b.mode &&
+  isSameRunPart(a.settings, b.settings) &&
+  (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
+
+/**
+ * The results that are about the run on screen. The battery and the search both change a system's traffic, so a run
+ * that either has made stands for the system that it was made from.
+ */
+export function resultsFor(run: Run, { battery, search }: OperateState) {
+  const [tested, searched] = [
+    battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
+    search ? [search.run, ...search.goals.flatMap(({ found }) => found?.run ?? [])] : [],
+  ];
+  const has = (runs: readonly Run[], one?: Run): boolean =>
+    one !== undefined && runs.some((other) => isSameSystem(other, one));
+  const isShared =
+    (has(tested, searched[0]) || has(searched, tested[0])) && has([...tested, ...searched], run);
+  return {
+    battery: isShared || has(tested, run) ? battery : null,
+    search: isShared || has(searched, run) ? search : null,
+  };
 }
 
 /** The pause between two reports is at least `REST_MS`, and `REST_TIMES` as long as the last took, up to `REST_MAX_MS`. */

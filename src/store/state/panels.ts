@@ -35,6 +35,7 @@ export const PANELS = {
   editor: { place: 'change', key: 'o' },
   open: { place: 'change' },
   operate: { place: 'test', ofOneRun: true, modeless: true },
+  incident: { ofOneRun: true, modeless: true, viewOf: 'operate' },
   laboratory: { place: 'test' },
   histories: { place: 'test' },
   model: { place: 'test', ofOneRun: true },

@@ -6,11 +6,19 @@ import type { Report, ReportNode } from '../../report/report.ts';
 import '../../report/report.css';
 import './report-print.css';
 
-/** Inside a panel, whose title is the `h2`, pass `h3` as the tag of the sections' headings. */
-export function rendered(node: ReportNode, heading = 'h2'): ReactNode {
+/**
+ * Inside a panel, whose title is the `h2`, pass `h3` as the tag of the sections' headings. `linked` renders a number
+ * that counts operations.
+ */
+export function rendered(
+  node: ReportNode,
+  heading = 'h2',
+  linked?: (counts: readonly number[], text: ReactNode) => ReactNode,
+): ReactNode {
   if (typeof node === 'string') return node;
   const { class: className, ...others } = node.attributes;
-  const children = node.children.map((child) => rendered(child, heading));
+  const children = node.children.map((child) => rendered(child, heading, linked));
+  if (node.counts && linked) return linked(node.counts, children);
   return createElement(
     node.tag === 'h2' ? heading : node.tag,
     { className, ...others },

@@ -20,6 +20,7 @@ import { withPanelWords } from './panel-words.tsx';
 type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
 
 const cases = { fetch: async () => (await import('./cases/cases-panel.tsx')).CasesPanel };
+const operate = { fetch: async () => (await import('./operate/operate-panel.tsx')).OperatePanel };
 const events = internalsPanel(async () => (await import('./feed/events-panel.tsx')).EventsPanel);
 
 const PANELS: Readonly<Record<PanelId, PanelSource>> = {
@@ -62,7 +63,8 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   model: internalsPanel(async () => (await import('./model/model-card-panel.tsx')).ModelCardPanel),
   more: withPanelWords(MorePanel),
   open: withPanelWords(OpenPanel),
-  operate: { fetch: async () => (await import('./operate/operate-panel.tsx')).OperatePanel },
+  operate,
+  incident: operate,
   operations: OperationsPanel,
   payments: { fetch: async () => (await import('./payments/payments-panel.tsx')).PaymentsPanel },
   series: { fetch: async () => (await import('./series/series-panel.tsx')).SeriesPanel },

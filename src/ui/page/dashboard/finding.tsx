@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { leadingViolation, witnessesOf } from '../../../store/run/recounts.ts';
-import { useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';
 import { isOverdrawn, sumAvailability } from '../../text/figures.ts';
 import { useSeeWhy } from './use-see-why.ts';
@@ -29,6 +29,7 @@ export function DashboardFinding({
   readonly view: DashboardView;
 }) {
   const { verdict } = useMessages();
+  const { openPanel } = useActions();
   const seeWhy = useSeeWhy(metrics);
   const headline = useViolationHeadline();
   const wrong = isOverdrawn(scenario, metrics) ? text.consistency.belowZero : headline;
@@ -54,6 +55,17 @@ export function DashboardFinding({
       {answers > 0 && (
         <button type="button" className="live-why" onClick={seeWhy}>
           {verdict.seeWhy}
+        </button>
+      )}
+      {closed > 0 && !isLesson && (
+        <button
+          type="button"
+          className="live-why"
+          aria-label={text.report.name}
+          title={text.report.name}
+          onClick={() => openPanel('incident')}
+        >
+          {text.report.short}
         </button>
       )}
     </div>

@@ -1,6 +1,7 @@
 /** A number that opens the list of operations behind it. Renders `otherwise` if there are none. */
 import type { ReactNode } from 'react';
 import { useActions } from '../../base/context.ts';
+import './operations-link.css';
 
 export function OperationsLink({
   n,

@@ -3,7 +3,7 @@ import type { BatteryPlan, BatteryRun } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { answerText, batteryRunText, worstAnswerOf } from '../../../report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
-import { JobButton, OpenButton, useIsOnScreen } from './parts.tsx';
+import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 const MARKS = {
@@ -37,11 +37,8 @@ export function BatteryView(props: ViewProps) {
   const { w, operate, state } = props;
   const { battery: says, checklist } = w.says;
   const { battery } = state;
-  const isShown = useIsOnScreen(
-    battery ? [battery.run, ...(battery.plan?.cases.map(({ run }) => run) ?? [])] : [],
-  );
-  const plan = isShown ? battery!.plan : null;
-  const all = plan ? batteryRunsOf(plan, battery!.incidents) : [];
+  const plan = battery?.plan;
+  const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
   const isDone = plan?.cases.length === all.length;
   const answers = plan && isDone ? checklistOf(plan, all, state.targets) : [];
   return (
@@ -91,7 +88,7 @@ export function BatteryView(props: ViewProps) {
         <>
           <p className="second">
             {says.legend}{' '}
-            {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery!.run.seed })}
+            {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
           </p>
           <h3>{checklist.title}</h3>
           <output>{checklist.worst[worstAnswerOf(answers)]}</output>

@@ -2,16 +2,14 @@ import { BREAK_RUNS, GOALS, OUTAGE } from '../../../engine/internal.ts';
 import { duration } from '../../../i18n/format.ts';
 import { findingLines } from '../../../report/operate/wording.ts';
 import { useActions } from '../../base/context.ts';
-import { JobButton, OpenButton, useIsOnScreen } from './parts.tsx';
+import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 export function BreakView(props: ViewProps) {
   const { w, operate, state } = props;
   const { break: says } = w.says;
   const { openPanel } = useActions();
-  const { search } = state;
-  const made = search?.goals.flatMap(({ found }) => found?.run ?? []) ?? [];
-  const goals = useIsOnScreen(search ? [search.run, ...made] : []) ? search!.goals : [];
+  const goals = state.search?.goals ?? [];
   const done = goals.reduce((sum, { tried, isOver }) => sum + (isOver ? BREAK_RUNS : tried), 0);
   return (
     <>

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { ReactNode } from 'react';
 import { adviceOf } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
@@ -14,9 +15,16 @@ import { linkTo } from '../../../store/jobs/operate.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { systemMessage, useRunName } from '../../base/controls.ts';
 import { PrintedReport, rendered } from '../../base/report.tsx';
+import { OperationsLink } from '../meters/operations-link.tsx';
 import { usePageAddress } from '../share/page-address.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
+
+const linked = (ids: readonly number[], text: ReactNode) => (
+  <OperationsLink n={ids.length} ids={() => ids} otherwise={text}>
+    {text}
+  </OperationsLink>
+);
 
 export function IncidentView(props: ViewProps) {
   const { w, operate, state } = props;
@@ -66,8 +74,8 @@ export function IncidentView(props: ViewProps) {
       </button>
       {incident.wrong > 0 && (
         <>
-          {rendered(causesOf(w, incident), 'h3')}
-          {rendered(impactOf(w, incident), 'h3')}
+          {rendered(causesOf(w, incident), 'h3', linked)}
+          {rendered(impactOf(w, incident), 'h3', linked)}
           <h3>{says.title}</h3>
           <p className="second">{says.lead}</p>
           <JobButton

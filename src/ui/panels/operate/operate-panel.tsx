@@ -1,12 +1,12 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { MODES } from '../../../engine/index.ts';
 import { loadOperate } from '../../../i18n/catalogues.ts';
 import { fibreName, personName } from '../../../i18n/names.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
 import type { Wording } from '../../../report/operate/wording.ts';
-import { OPERATE_VIEWS, operateOf } from '../../../store/jobs/operate.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { OPERATE_VIEWS, operateOf, resultsFor } from '../../../store/jobs/operate.ts';
+import { useActions, useApp, useShell } from '../../base/context.ts';
 import { systemMessage } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -58,7 +58,16 @@ export function OperatePanel() {
 
 function Views({ says }: { readonly says: OperateMessages }) {
   const operate = operateOf(useShell().app);
-  const state = useStore(operate.store);
+  const stored = useStore(operate.store);
+  const run = useApp((now) => now.run);
+  const state = { ...stored, ...resultsFor(run, stored) };
+  const { openPanel } = useActions();
+  const isReportAsked = useApp(({ panel }) => panel === 'incident');
+  useLayoutEffect(() => {
+    if (!isReportAsked) return;
+    operate.store.setState({ view: 'incident' });
+    openPanel('operate');
+  }, [isReportAsked, operate, openPanel]);
   const w = useWording(says);
   useEffect(() => operate.follow(), [operate]);
   const View = VIEWS[state.view];

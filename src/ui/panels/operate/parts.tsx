@@ -1,27 +1,14 @@
 import { useId, useState } from 'react';
-import { isSameRunPart } from '../../../engine/index.ts';
 import type { Micros, Run } from '../../../engine/index.ts';
 import type { Wording } from '../../../report/operate/wording.ts';
 import type { Operate, OperateState } from '../../../store/jobs/operate.ts';
-import { useActions, useApp } from '../../base/context.ts';
+import { useActions } from '../../base/context.ts';
 
 export interface ViewProps {
   readonly w: Wording;
   readonly operate: Operate;
   readonly state: OperateState;
 }
-
-/** True if both runs are of one system under the same settings, whatever their seeds and interventions. */
-export const isSameSystem = (a: Run, b: Run): boolean =>
-  a.mode === b.mode &&
-  isSameRunPart(a.settings, b.settings) &&
-  (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
-
-/** Results stay on show while the run on screen is the one that was tested, or one of those that the test made. */
-export const useIsOnScreen = (runs: readonly Run[]): boolean => {
-  const run = useApp((state) => state.run);
-  return runs.some((one) => isSameSystem(one, run));
-};
 
 export function OpenButton(props: {
   readonly w: Wording;
