@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
@@ -8,6 +8,7 @@ import {
   valuesOf,
 } from '../../src/engine/internal.ts';
 import type { SystemRecord, Try } from '../../src/engine/internal.ts';
+import { compareModes } from '../../src/ui/base/compare-modes.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { filled } from '../../src/ui/base/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
@@ -51,6 +52,51 @@ it('a demo performs each action at its scheduled time, even when the user skips 
   const { run } = play(system, one, true);
   const seconds = run.interventions.map(({ at }) => Math.floor((at - one.from) / 1_000_000));
   expect(seconds).toEqual([0, 7, 11]);
+});
+
+/** Opens `edge` and returns when its worker has reported the scenario, but no frame of it is on screen yet. */
+function whileLoading() {
+  const theatre = openAppHarness({ frameMs: 200, mailsPerFrame: 1 });
+  const { app } = theatre;
+  onTestFinished(app.stop);
+  app.actions.skipOpening();
+  app.actions.setMode('ap');
+  theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
+  app.actions.openStage('edge');
+  // The mode is the first thing that the store takes from a new scenario.
+  theatre.until(({ mode }) => mode === 'cp');
+  expect(theatre.state().scenario.name).toBe('mumbai');
+  return theatre;
+}
+
+describe('while a system is still loading', () => {
+  const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
+
+  it('a seek does not leave the previous map on screen @prove', () => {
+    const theatre = whileLoading();
+    theatre.app.actions.look(2_500_000);
+    theatre.until(({ slice }) => slice.time === 2_500_000);
+    expect(theatre.state().scenario.name).toBe('edge');
+  });
+
+  it('a demo waits for it, and shows the service that the demo is about @prove', () => {
+    const theatre = whileLoading();
+    const one = edge.tries!.find(({ id }) => id === 'page')!;
+    show({ app: theatre.app, screen: createScreen() }, one);
+    theatre.until(({ slice }) => slice.time >= one.from);
+    expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
+  });
+
+  it('Side by side compares its choices, not the modes @prove', async () => {
+    vi.stubGlobal('matchMedia', () => ({ matches: true }));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const theatre = whileLoading();
+    await compareModes(theatre.app);
+    theatre.until(({ comparedRuns }) => comparedRuns.length > 0);
+    expect(theatre.state().comparedRuns).toMatchObject([
+      { settings: [{ path: 'strategy', value: 'everywhere' }] },
+    ]);
+  });
 });
 
 it('shows, of a crowd’s wallets, one that two cities overdraw together', () => {

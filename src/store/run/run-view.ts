@@ -141,6 +141,13 @@ export class RunView {
     if (anew) this.news = null;
   }
 
+  /** Seeks within the same run. If that is still loading, its scenario stays held: the worker sends it only once. */
+  leadWithin(to: Micros): void {
+    const { anew = false, held } = this.seek ?? {};
+    this.lead(to, anew);
+    if (held?.scenario) this.seek?.hold({ scenario: held.scenario });
+  }
+
   forget(): void {
     this.settledAt = -1;
     this.outlook = null;

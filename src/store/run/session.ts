@@ -162,7 +162,7 @@ export class RunSession {
   }
 
   private onWorkerReplaced(): void {
-    this.view.lead(this.playhead, this.view.seek?.anew ?? false);
+    this.view.leadWithin(this.playhead);
     this.retry.lose();
     this.say({ key: 'workerReplaced', parameters: {} });
   }
@@ -207,7 +207,7 @@ export class RunSession {
   /** Moves the playhead. The frame arrives asynchronously. */
   seek(time: Micros): void {
     this.time = Math.min(Math.max(0, Math.floor(time)), RUN_END);
-    this.view.lead(this.playhead, this.view.seek?.anew ?? false);
+    this.view.leadWithin(this.playhead);
     this.commit({});
   }
 

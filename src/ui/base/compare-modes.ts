@@ -2,6 +2,7 @@
  * Opens the side-by-side view, comparing the current run with as many other modes, strategies or slider positions
  * as fit on screen.
  */
+import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';
 import type { Control, ControlOption } from '../../store/run/choices.ts';
@@ -9,6 +10,8 @@ import { tuned } from '../../store/run/tuning.ts';
 import type { App } from '../../store/state/app.ts';
 import type { State, Switched } from '../../store/state/state.ts';
 import { BREAKPOINTS } from './breakpoints.ts';
+import { whenLoaded } from './when-loaded.ts';
+import { mayHaveSystem } from './with-system.ts';
 
 export const runUnder = (state: State, control: Control, option: ControlOption): Switched =>
   tuned(state, ...changesTo(control, option, state), state.scenario.shown);
@@ -20,5 +23,18 @@ export function compareOptions({ store, actions }: App, control: Control): void 
   actions.compare(others.slice(0, capacity).map((option) => runUnder(state, control, option)));
 }
 
-export const compareModes = (app: App, record?: SystemRecord): void =>
-  compareOptions(app, comparedChoices(record, app.store.getState().scenario));
+async function recordOf({ run, language }: State): Promise<SystemRecord | undefined> {
+  const { loadSystem } = await import('./load-system.ts');
+  return (await loadSystem(run.scenario, language)).system?.record;
+}
+
+/** `known` is the record of the run's system, if the page has loaded it by now. */
+export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
+  const state = app.store.getState();
+  const { scenario } = state.run;
+  const record = known ?? (mayHaveSystem(scenario) ? await recordOf(state) : undefined);
+  if (!isSameRunPart(scenario, app.store.getState().run.scenario)) return;
+  whenLoaded(app, () =>
+    compareOptions(app, comparedChoices(record, app.store.getState().scenario)),
+  );
+}

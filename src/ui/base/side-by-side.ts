@@ -5,8 +5,7 @@ export function toggleSideBySide(app: App, system?: ShellContext['system']): voi
   const { compare, cannotOpen } = app.actions;
   if (app.store.getState().comparedRuns.length > 0) compare([]);
   else
-    import('./compare-modes.ts').then(
-      ({ compareModes }) => compareModes(app, system?.record),
-      cannotOpen,
-    );
+    import('./compare-modes.ts')
+      .then(({ compareModes }) => compareModes(app, system?.record))
+      .catch(cannotOpen);
 }

@@ -8,7 +8,7 @@ import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
 /** A plain scenario with kinds of data may borrow a system. */
-const mayHaveSystem = (scenario: Run['scenario']): boolean =>
+export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO
     : scenario.system !== undefined || Object.values(scenario.services).some(({ keys }) => keys);

@@ -62,7 +62,9 @@ function SharedLinkBanner() {
                 <button
                   type="button"
                   className="link"
-                  onClick={() => compareModes(app, system?.record)}
+                  onClick={() =>
+                    void compareModes(app, system?.record).catch(app.actions.cannotOpen)
+                  }
                 >
                   {text.compare}
                 </button>

@@ -8,6 +8,7 @@ import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { transfersOf } from '../../base/offered.ts';
+import { whenLoaded } from '../../base/when-loaded.ts';
 import { captionStep } from './captions.ts';
 import { asOneStep } from './one-step.ts';
 
@@ -30,7 +31,9 @@ export function hurry(app: App): boolean {
   return now != null;
 }
 
-export function show({ app, screen }: Led, one: Try): void {
+export const show = (led: Led, one: Try): void => whenLoaded(led.app, () => play(led, one));
+
+function play({ app, screen }: Led, one: Try): void {
   const { store, actions } = app;
   showing.get(app)?.leave();
   // Close any panel, which would cover the dashboard.
