@@ -166,6 +166,19 @@ test('the availability status reflects a crash at once, while the percentage cov
   const { overall } = (await simulated(house)).availability;
   expect(overall).toBeGreaterThan(0.75);
   expect(figures('Availability')[0]).toBe(`${percent(overall)} All clients unavailable now`);
+  const [figure] = within(row('Availability')).getAllByRole('button');
+  expect(figure).toHaveAttribute('data-grade', 'partial');
+  expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
+});
+
+test('a log that is shipped in batches is not compared with another mode, and the rows say what they count @prove', async () => {
+  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  const run = runOf({ scenario: 'whatsapp' });
+  expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
+  act(() => house.theatre.app.actions.showRun(run, ms(2000)));
+  house.until(({ scenario }) => scenario.name === 'whatsapp');
+  expect(await screen.findByText('Only Mumbai’s posts', {}, { timeout: 20_000 })).toBeVisible();
+  expect(otherFigure('Consistency')).toBe('Local reads may be stale');
 });
 
 test('the latency row notes when writes no longer succeed', async () => {

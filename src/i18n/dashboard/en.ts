@@ -14,6 +14,7 @@ export const en = {
     waiting: 'requests are waiting',
     noRequests: 'no requests yet',
     noNewRequests: 'no new requests',
+    only: (p: { service: string }) => `Only ${p.service}`,
     inPartition: 'in the partition',
     everySide: (p: { sides: number }) => `on ${p.sides === 2 ? 'both' : 'all'} sides`,
     chart: 'Chart: share of requests answered each second, a line for each side',
@@ -43,6 +44,9 @@ export const en = {
       p.answers === 1
         ? 'The one answer is consistent.'
         : `One order explains all ${count(p.answers)} answers.`,
+    lostUnseen: (p: { answers: number }) =>
+      `No answer reveals the lost writes: one order explains all ${count(p.answers)}.`,
+    localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',
     merging: 'Replicas may differ for a while; their changes merge.',
     ordered: 'A majority orders the writes; a replica that is behind catches up.',

@@ -15,6 +15,7 @@ export const hiLatn: DashboardMessages = {
     waiting: 'requests wait mein hain',
     noRequests: 'abhi koi request nahi',
     noNewRequests: 'nayi request nahi',
+    only: (p) => `Sirf ${p.service}`,
     inPartition: 'partition ke dauran',
     everySide: (p) => `${p.sides === 2 ? 'dono' : 'har'} taraf`,
     chart: 'Chart: har second kitni requests ka jawab mila, har side ki apni line',
@@ -42,6 +43,9 @@ export const hiLatn: DashboardMessages = {
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
+    lostUnseen: (p) =>
+      `Lost writes kisi jawab mein nahi dikhte: saare ${count(p.answers)} ek order mein baithte hain.`,
+    localReads: 'Local read, isliye stale',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',
     ordered:

@@ -15,6 +15,7 @@ export const hi: DashboardMessages = {
     waiting: 'रिक्वेस्ट इंतज़ार में हैं',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
     noNewRequests: 'नई रिक्वेस्ट नहीं',
+    only: (p) => `सिर्फ़ ${p.service}`,
     inPartition: 'partition के दौरान',
     everySide: (p) => `${p.sides === 2 ? 'दोनों' : 'हर'} तरफ़`,
     chart: 'चार्ट: हर सेकंड कितनी रिक्वेस्ट का जवाब मिला, हर हिस्से की अपनी लाइन',
@@ -42,6 +43,8 @@ export const hi: DashboardMessages = {
       p.answers === 1
         ? 'एक ही जवाब आया है, और वह सही है।'
         : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
+    lostUnseen: (p) => `Lost write किसी जवाब में नहीं दिखते: सारे ${count(p.answers)} एक क्रम में बैठते हैं।`,
+    localReads: 'Local read, इसलिए stale',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
     merging: 'Replica कुछ देर अलग रह सकते हैं; उनके बदलाव मर्ज हो जाते हैं।',
     ordered: 'Write का क्रम majority तय करती है; पीछे वाला replica बाद में बराबर हो जाता है।',

@@ -46,8 +46,10 @@ export class Alternatives {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.shown);
     const now = origin.switchedTo ?? service?.settings.mode;
+    // Only Raft ships its log in batches. Another mode would replicate at once, and seem more consistent for that.
+    const isBatched = service?.settings.raft?.shipEvery !== undefined;
     this.modes =
-      service && !service.isFlow && !service.hasFrontServices
+      service && !service.isFlow && !service.hasFrontServices && !isBatched
         ? MODES.filter((mode) => mode !== now)
         : [];
   }

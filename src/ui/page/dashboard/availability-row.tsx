@@ -2,10 +2,12 @@ import { Fragment } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability, OperationRecord, Scenario } from '../../../engine/index.ts';
 import { latestPartition, worstPlace } from '../../../engine/index.ts';
+import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import type { Metrics, ShownPeriod, ShownSide } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp, useMessages } from '../../base/context.ts';
+import { useApp, useMessages, useShell } from '../../base/context.ts';
+import { systemMessage } from '../../base/controls.ts';
 import { availabilityLines, recentRequests } from '../../text/chart-series.ts';
 import {
   COUNTS_BELOW,
@@ -142,8 +144,8 @@ function glossOf({ periods }: Metrics) {
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/** Grades by the last few seconds, because a long period's total is slow to reflect a crash or restart. */
-function gradeOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
+/** The word under a figure. It goes by the last few seconds, because a total is slow to reflect a crash or restart. */
+function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
   if (grade === 'none')
@@ -155,11 +157,24 @@ function gradeOf({ says: { availability: messages }, metrics }: DashboardView, s
   return { grade, word: grade === availabilityGrade(share) ? word : messages.now({ grade: word }) };
 }
 
+/** The name of the service in view, if the dashboard leaves out others and no selector says which one it counts. */
+function useCountedService(scenario: Scenario): string | undefined {
+  const shell = useShell();
+  const { service, isFlow, hasFrontServices } = focusOf(scenario);
+  const isOneOfMany =
+    shell.system?.record.views?.length === 1 &&
+    focusOptions(scenario).some((one) => one.service !== service);
+  return isOneOfMany && !isFlow && !hasFrontServices
+    ? systemMessage(shell, `service.${service}`)
+    : undefined;
+}
+
 export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
   const words = useMessages();
   const { availability: messages } = view.says;
   const { since } = view.metrics.periods.at(-1)!;
   const isWaiting = useApp(hasOpenRequest);
+  const counted = useCountedService(view.scenario);
   const shares = sharesOf(words, view);
   const curves = curvesOf(words, view);
   const chart = (
@@ -180,7 +195,8 @@ export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
     >
       <div className="live-shares" data-many={shares.length > 2 || undefined}>
         {shares.map((share) => {
-          const { grade, word } = gradeOf(view, share);
+          const grade = availabilityGrade(share);
+          const status = statusOf(view, share);
           return (
             <DashboardFigure
               key={share.name}
@@ -200,12 +216,18 @@ export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
               <span className="live-side" style={{ color: share.colour }}>
                 {share.name}
               </span>{' '}
-              <small>{grade === 'none' && isWaiting ? messages.waiting : word}</small>
+              <small data-grade={status.grade}>
+                {status.grade === 'none' && isWaiting ? messages.waiting : status.word}
+              </small>
             </DashboardFigure>
           );
         })}
       </div>
-      <OtherFigure view={view} text={otherText(words, view)} />
+      <OtherFigure
+        view={view}
+        text={otherText(words, view)}
+        note={counted && messages.only({ service: counted })}
+      />
     </DashboardRow>
   );
 }

@@ -37,7 +37,7 @@ function Count({ text }: { readonly text: string }) {
 export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
   const { scenario, metrics, other } = view;
   const { consistency: messages } = view.says;
-  const { merges, isRegister, service } = focusOf(scenario);
+  const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
   const stepsOf = (of: Metrics) => (merges ? divergenceSteps(of, service) : violationSteps(of));
   // Draw no line for unchecked data: a line at zero would suggest that no violation was found.
@@ -96,6 +96,7 @@ export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
       <OtherFigure
         view={view}
         text={other && consistencyOf(view.says, scenario, other.metrics).text}
+        note={view.isOrdered && settings.raft?.reads === 'local' ? messages.localReads : undefined}
       />
     </DashboardRow>
   );

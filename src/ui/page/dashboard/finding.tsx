@@ -43,7 +43,8 @@ export function DashboardFinding({
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // The idle hint refers to the traffic control, which lessons do not have.
     if (answers === 0) return isLesson || isWaiting ? '' : text.consistency.idle;
-    return metrics.verdict === 'ok' ? text.consistency.explained({ answers }) : verdict.notKnown;
+    if (metrics.verdict !== 'ok') return verdict.notKnown;
+    return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });
   };
   return (
     <div className="live-finding">

@@ -61,10 +61,15 @@ export function DashboardFigure(props: {
 
 /**
  * The same figure for the run in the other consistency mode. The line is rendered even when empty, to avoid a
- * layout shift.
+ * layout shift. If no other mode is drawn, it shows `note`.
  */
-export function OtherFigure(props: { readonly view: DashboardView; readonly text: ReactNode }) {
+export function OtherFigure(props: {
+  readonly view: DashboardView;
+  readonly text: ReactNode;
+  readonly note?: string | undefined;
+}) {
   const { other } = props.view;
+  if (!other && props.note) return <p className="live-other live-note">{props.note}</p>;
   return (
     <p className="live-other">
       {other && !other.isBehind && props.text && (
