@@ -45,10 +45,10 @@ test.each([
   },
 );
 
-test('the comparison headline says “none” if no compared run is available', async () => {
+test('the comparison headline gives each run’s availability if none is available', async () => {
   const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
   expect(await headline(systems)).toMatch(
-    /^Available on both sides: none · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
+    /^Answered on the worst side: CP #1 0 %, CP #2 0 % · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
   );
 });
 

@@ -41,6 +41,9 @@ const written = (it: ValueNounsEn) => ({
   headline: {
     available: (p: { sides: number }): string =>
       p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
+    /** Heads each run's share of answered requests, if none is available. */
+    answered: (p: { sides: number }): string =>
+      p.sides === 0 ? 'Answered' : 'Answered on the worst side',
     fastest: 'Fastest',
     none: 'none',
   },

@@ -30,6 +30,7 @@ const written = (it: ValueNounsHi): CompareMessages => ({
   headline: {
     available: (p) =>
       p.sides === 0 ? 'Available' : `${p.sides === 2 ? 'Dono' : 'Har'} taraf available`,
+    answered: (p) => (p.sides === 0 ? 'Jawab mile' : 'Sabse kamzor taraf jawab mile'),
     fastest: 'Sabse tez',
     none: 'koi nahi',
   },

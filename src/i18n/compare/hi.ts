@@ -30,6 +30,7 @@ const written = (it: ValueNounsHi): CompareMessages => ({
   headline: {
     available: (p) =>
       p.sides === 0 ? 'Available रहा' : `${p.sides === 2 ? 'दोनों' : 'हर'} तरफ़ available`,
+    answered: (p) => (p.sides === 0 ? 'जवाब मिले' : 'सबसे कमज़ोर तरफ़ जवाब मिले'),
     fastest: 'सबसे तेज़',
     none: 'कोई नहीं',
   },

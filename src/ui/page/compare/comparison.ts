@@ -48,6 +48,8 @@ export interface Winners {
   readonly available: readonly number[];
   /** The lowest availability among the runs listed in `available`. */
   readonly worstAvailable: Availability | null;
+  /** Each run's availability, on its worst side if there was a partition. */
+  readonly lowest: readonly Availability[];
   /**
    * The winners among the runs with register data (`linearizable`) and with CRDT data (`converged`). Each is null
    * if no run has such data.
@@ -60,6 +62,9 @@ export interface Winners {
 
 const positions = <T>(all: readonly T[], holds: (one: T) => boolean): number[] =>
   all.flatMap((one, index) => (holds(one) ? [index] : []));
+
+const worstOf = (all: readonly Availability[]): Availability | undefined =>
+  all.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed)[0];
 
 /**
  * The figures that decide a run's availability: one per partition side, or else the total. Sides without requests
@@ -87,9 +92,7 @@ export function winnersOf(
   const available = positions(figures, (each) =>
     each.every((figure) => availabilityGrade(figure) === 'good'),
   );
-  const worstFirst = available
-    .flatMap((index) => figures[index]!)
-    .sort((a, b) => a.answered / a.closed - b.answered / b.closed);
+  const lowest = figures.map((each) => worstOf(each)!);
   const medians = metrics.map(({ writeLatency }) => writeLatency.p50);
   const measured = medians.filter((p50) => p50 !== null);
   const bestP50 = measured.length === 0 ? null : Math.min(...measured);
@@ -104,7 +107,8 @@ export function winnersOf(
     // Claim "on both sides" only once every side has had a request.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
-    worstAvailable: worstFirst[0] ?? null,
+    worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,
+    lowest,
     linearizable: consistentAmong('isRegister'),
     converged: consistentAmong('merges'),
     // Latencies that print the same count as a tie.

@@ -39,7 +39,7 @@ export function ComparisonHeader(props: {
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name winners only if the runs have the same interventions and seed; otherwise a difference may not be due to
   // the mode.
-  const comparable = !differ.hands && !differ.seeds;
+  const comparable = differ.systems && !differ.hands && !differ.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,
   );

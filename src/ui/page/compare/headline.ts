@@ -35,8 +35,11 @@ export function headlineOf(
     return figure ? `${label}: ${who} (${figure})` : `${label}: ${who}`;
   };
   const { worstAvailable: worst, bestP50 } = winners;
+  const each = winners.lowest.map((one, index) => `${names[index]} ${availabilityText(one)}`);
   return [
-    part(headline.available(winners), winners.available, worst && availabilityText(worst)),
+    winners.available.length > 0
+      ? part(headline.available(winners), winners.available, worst && availabilityText(worst))
+      : `${headline.answered(winners)}: ${each.join(', ')}`,
     ...(['linearizable', 'converged'] as const).flatMap((kind) =>
       winners[kind] ? [part(rows.consistency[kind], winners[kind])] : [],
     ),
