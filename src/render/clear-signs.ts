@@ -38,20 +38,46 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
   });
 }
 
+const sharedArea = (a: Rect, b: Rect): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
+
+/** The share of a sign that cannot be read: outside the viewport, under an overlay, or shared with another sign. */
+export function buriedShare(
+  rect: Rect,
+  { width, height, overlays }: Surroundings,
+  others: readonly Rect[],
+): number {
+  const viewport = { x: 0, y: 0, width, height };
+  const area = rect.width * rect.height;
+  const outside = contains(viewport, rect) ? 0 : area - sharedArea(rect, viewport);
+  return [...overlays, ...others].reduce((sum, one) => sum + sharedArea(rect, one), outside) / area;
+}
+
 /** Placement penalties, relative to a cost of 1 per step away from the default position. */
-const COSTS = { hidden: 1000, crossed: 20 } as const;
+const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /**
  * Maximum number of placement passes. Several are needed because moving one label can obstruct a label placed
  * earlier.
  */
 const ROUNDS = 4;
 
+const DISTANCES = [0, 1.6, 3.2, 4.8];
+
+/** Well above or below the node's level, for a sign that is unreadable where it is. */
+const FAR_SPOTS = DISTANCES.flatMap((out) =>
+  [-2.4, 2.4, -3.6, 3.6].flatMap((dy): SignSpot[] => [
+    { side: 'west', dx: -out, dy },
+    { side: 'east', dx: out, dy },
+  ]),
+);
+
 /**
  * Candidate positions for a value label around its node, nearest first. Offsets and the label's `width` are in
  * drawing units.
  */
 const spotsAround = (width: number): readonly SignSpot[] =>
-  [0, 1.6, 3.2, 4.8].flatMap((out) => [
+  DISTANCES.flatMap((out) => [
     ...[0, -1.2, 1.2].flatMap((dy): SignSpot[] => [
       { side: 'west', dx: -out, dy },
       { side: 'east', dx: out, dy },
@@ -75,7 +101,13 @@ export const clearSigns = (
       rect,
       others.map((sign) => grown(sign.rect, gap / 2)),
     );
-    return COSTS.hidden * hidden + COSTS.crossed * crossed;
+    const buried = buriedShare(
+      rect,
+      around,
+      others.map((sign) => sign.rect),
+    );
+    const unreadable = buried > 0 ? COSTS.unreadable * (1 + 10 * buried) : 0;
+    return unreadable + COSTS.hidden * hidden + COSTS.crossed * crossed;
   };
   for (let round = 0; round < ROUNDS; round++) {
     let moved = false;
@@ -83,7 +115,11 @@ export const clearSigns = (
       const now = signs[i]!;
       let least = costOf(now);
       if (least < COSTS.hidden) continue;
-      for (const [steps, spot] of spotsAround(now.rect.width / unit).entries()) {
+      const spots = spotsAround(now.rect.width / unit);
+      for (const [steps, spot] of (least < COSTS.unreadable
+        ? spots
+        : [...spots, ...FAR_SPOTS]
+      ).entries()) {
         const sign = at(spot);
         const cost = costOf(sign) + steps;
         if (cost >= least) continue;

@@ -3,12 +3,12 @@ import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import { bowedCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { clearPins } from './clear-pins.ts';
-import { clashesOf, clearSigns } from './clear-signs.ts';
+import { buriedShare, clashesOf, clearSigns } from './clear-signs.ts';
 import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { contains, grown, overlaps, squareAround } from './geometry.ts';
+import { grown, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
 import { signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
@@ -320,12 +320,11 @@ function arrange(
     (sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden,
     obstructed,
   );
-  const isUnreadable = signs.some(
-    ({ rect }) =>
-      !contains({ x: 0, y: 0, ...size }, rect) ||
-      [...overlays, ...othersOf(rect)].some((other) => overlaps(rect, other)),
+  const buried = signs.reduce(
+    (sum, { rect }) => sum + buriedShare(rect, around, othersOf(rect)),
+    0,
   );
-  return { project, around, signs, hidden, isUnreadable };
+  return { project, around, signs, hidden, buried };
 }
 
 /** Scale factors tried in turn while signs still cover something. On a projector, and the last, only while one cannot be read. */
@@ -356,9 +355,9 @@ export const layOut = (
   let best = at(1);
   for (const share of SMALLER) {
     const isLast = share === SMALLER.at(-1);
-    if (isProjected || isLast ? !best.isUnreadable : best.hidden === 0) break;
+    if (isProjected || isLast ? best.buried === 0 : best.hidden === 0) break;
     const smaller = at(share);
-    if (smaller.hidden < best.hidden) best = smaller;
+    if ((smaller.buried - best.buried || smaller.hidden - best.hidden) < 0) best = smaller;
   }
   const { project, around, signs } = best;
   const sea = atlas.sea && project(atlas.sea);

@@ -34,6 +34,8 @@ export interface SignModel {
     readonly brief?: StatusLines;
     /** Of the replicas that share a label, the one with the highest rank gives the status. */
     readonly rank: number;
+    /** How full the follower's lag gauge is, up to 1. Absent if it is not behind. */
+    readonly lag?: number;
   };
   /** True if this is one of several primaries. */
   readonly isRival?: boolean;
@@ -112,6 +114,8 @@ export interface DotModel {
 
 export interface MapModel {
   readonly signs: readonly SignModel[];
+  /** The lag gauge of each follower that is behind, by node. A small map has no sign for some of them. */
+  readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
   readonly people: readonly PersonModel[];
   readonly chips: readonly ChipModel[];

@@ -26,6 +26,9 @@ const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 
+/** A name stays legible when a crowded map shrinks its signs. */
+const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
+
 /** Spacing between the status lights on a value label shared by several replicas, in drawing units. */
 export const LAMP_STEP = 1.05;
 
@@ -57,7 +60,7 @@ export const signSize = (
   const width = Math.max(
     textWidth(text.note ?? '', letterIn(line)) + 0.6 * unit,
     textWidth(text.status?.room ?? '', letterIn(status)) + 1.2 * unit,
-    textWidth(name, m.name * unit) + m.nameAir * unit,
+    textWidth(name, nameSizeOf(m, unit)) + m.nameAir * unit,
     cells * cell + ((kind === 'phone' ? 2.5 : 2.7) + lamps) * unit,
     m.least * unit,
   );
@@ -108,7 +111,7 @@ export const placeSign = (
     rect,
     name: sign.name,
     bandHeight: m.band * unit,
-    nameSize: m.name * unit,
+    nameSize: nameSizeOf(m, unit),
     valueSize: m.value * unit,
     cell: sign.cell,
     stem: stemOf(node, rect, spot.side, unit),

@@ -1,15 +1,20 @@
 /** The map's labels and the caption for a log with many learners, on the sixteen hosts of `edge`. */
+import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { MUMBAI_CABLES, secondSite } from '../../src/engine/systems/bank/scenario.ts';
 import { EDGE_OFF, edge } from '../../src/engine/systems/edge/scenario.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
+import { contains, overlaps } from '../../src/render/geometry.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
+import { useLayout } from '../../src/ui/map/map-selectors.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
+import { withReplication } from '../../src/ui/page/map/replication-signs.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { sideName } from '../../src/ui/text/sides.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
@@ -54,6 +59,58 @@ test('a small map keeps the labels of the primary, the phones’ hosts and a cra
   const { signs } = pageAfter({ kind: 'crash', at: 1, host: 'goa' });
   expect(signs(false)).toHaveLength(8);
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
+});
+
+test('a follower’s lag gauge grows with its lag, also where a small map has no label for it @prove', () => {
+  const { state } = pageAfter(cut('goa-mumbai'));
+  const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
+  expect(signs.map(({ host }) => host)).not.toContain('goa');
+  expect(lags.goa).toBeGreaterThan(0.6);
+  expect(lags.lucknow ?? 0).toBeLessThan(0.4);
+  expect(lags).not.toHaveProperty('mumbai');
+});
+
+test('on a phone, no label covers another or lies under a button, and names stay legible @prove', () => {
+  const signs = pageAfter().signs(true);
+  const overlays = [
+    { x: 0, y: 0, width: 360, height: 40 },
+    { x: 6, y: 46, width: 92, height: 34 },
+    { x: 296, y: 186, width: 64, height: 44 },
+  ];
+  const size = { width: 360, height: 230 };
+  const { result } = renderHook(() =>
+    useLayout(countryAtlasOf(edge), size, signs, 'phone', false, overlays),
+  );
+  const boxes = result.current.signs;
+  expect(boxes).toHaveLength(3);
+  for (const { rect, nameSize } of boxes) {
+    const others = boxes.map((box) => box.rect).filter((other) => other !== rect);
+    expect([...overlays, ...others].filter((other) => overlaps(rect, other))).toEqual([]);
+    expect(contains({ x: 0, y: 0, ...size }, rect)).toBe(true);
+    expect(nameSize).toBeGreaterThan(10);
+  }
+});
+
+test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
+  const [sign] = pageAfter().signs(false);
+  const role = { role: 'follower', lag: { time: 0, entries: 3 } };
+  const { lines } = withReplication(en, sign, role, false).status;
+  expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
+});
+
+test('with one voter, a side of a partition says whether it has the primary', () => {
+  const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
+  const simulation = createSimulation(run);
+  simulation.runUntil(3_000_000);
+  const slice = takeSlice(simulation, run);
+  const state = { ...initialState(NOTHING_SAVED, false), scenario: secondSite, slice };
+  const { chips } = mapModel(en, state, [], false);
+  expect(chips.map(({ hosts, copies }) => [hosts.includes('mumbai'), copies])).toEqual(
+    expect.arrayContaining([
+      [true, 'has the primary'],
+      [false, 'has no primary'],
+    ]),
+  );
 });
 
 test('in a partition, the caption says that local reads may be stale', () => {

@@ -9,6 +9,7 @@ export const en = {
   marks: {
     sign: 'A replica, and the value it holds',
     stale: 'Stale: it misses an acknowledged write',
+    lag: 'Replication lag: the ring closes at 20 s',
     leader: 'Leader: it puts the writes in order',
     running: 'Running; one lamp for each replica',
     refusing: 'Must refuse: it reaches no quorum',

@@ -11,6 +11,7 @@ export const hiLatn: LegendMessages = {
   marks: {
     sign: 'Ek replica, aur uske paas ki value',
     stale: 'Stale: ek confirmed write yahan nahi pahuncha',
+    lag: 'Replication lag: 20 s par ghera poora',
     leader: 'Leader: writes ka order yahi tay karta hai',
     running: 'Chal raha hai; har replica ki ek batti',
     refusing: 'Mana karega: quorum tak pahunch nahi hai',

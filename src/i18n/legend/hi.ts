@@ -11,6 +11,7 @@ export const hi: LegendMessages = {
   marks: {
     sign: 'एक replica, और उसके पास की वैल्यू',
     stale: 'Stale: एक कन्फ़र्म write यहाँ नहीं पहुँचा',
+    lag: 'Replication lag: 20 s पर घेरा पूरा',
     leader: 'Leader: writes का क्रम यही तय करता है',
     running: 'चल रहा है; हर replica की एक बत्ती',
     refusing: 'मना करेगा: quorum तक पहुँच नहीं है',

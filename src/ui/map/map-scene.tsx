@@ -11,6 +11,7 @@ import { MapLand, MapPatterns } from './map-land.tsx';
 import { MapPeople, MapTethers } from './map-people.tsx';
 import type { Tether } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
+import { LagRing } from './map-lag.tsx';
 import { MapLeaders, MapNodes, MapSigns } from './map-signs.tsx';
 import type { MapViewport } from './use-viewport.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
@@ -110,6 +111,10 @@ export function MapScene(props: MapSceneProps) {
           onEnterHost={props.onEnterHost}
         />
         <MapLeaders layout={layout} signs={model.signs} />
+        {Object.entries(model.lags ?? {}).map(([host, lag]) => {
+          const at = layout.nodes[host];
+          return at && <LagRing key={host} at={at} unit={layout.unit} lag={lag} />;
+        })}
         <MapNodes layout={layout} dimmed={dimmed} />
         <g ref={tagLayerRef} />
         {props.onSigns}

@@ -6,6 +6,7 @@ import { LAMP_STEP } from '../../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../../render/layout.ts';
 import { piecesOf } from '../../render/flap.ts';
 import { textWidth } from '../../render/text-width.ts';
+import { LagBar, StatusLines } from './map-lag.tsx';
 import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
 
@@ -171,24 +172,6 @@ function SignName({ box, host, unit }: { box: SignBox; host: string; unit: numbe
   );
 }
 
-function StatusLines({
-  sign,
-  x,
-  y,
-  line,
-}: {
-  sign: SignModel;
-  x: number;
-  y: number;
-  line: number;
-}) {
-  return sign.status?.lines.map((text, i) => (
-    <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
-      {` ${text}`}
-    </text>
-  ));
-}
-
 export function SignBoard({
   box,
   sign,
@@ -205,9 +188,9 @@ export function SignBoard({
   const right = x + width;
   const r = 0.24 * unit;
   const fold = sign.stale ? 0.72 * unit : 0;
-  const corner = sign.stale
-    ? `V${bottom - fold}L${right - fold} ${bottom}`
-    : `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
+  const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
+  const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
+  const corner = sign.stale ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
   const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
   const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
@@ -215,7 +198,12 @@ export function SignBoard({
   const lampY = sign.stale && line + statusLine === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
     // The enclosing button's accessible name has the same content in full.
-    <g aria-hidden="true" data-cut-off={sign.cutOff && ''} data-rival={sign.isRival}>
+    <g
+      aria-hidden="true"
+      data-cut-off={sign.cutOff && ''}
+      data-rival={sign.isRival}
+      data-status={sign.status && ''}
+    >
       <rect
         className="map-board-casing"
         x={x - 0.1 * unit}
@@ -243,9 +231,7 @@ export function SignBoard({
           d={`M${right} ${(band + bottom) / 2 - 0.22 * unit}h${-0.2 * unit}v${0.44 * unit}h${0.2 * unit}Z`}
         />
       )}
-      {sign.stale && (
-        <path className="map-dog-ear" d={`M${right - fold} ${bottom}V${bottom - fold}H${right}Z`} />
-      )}
+      {sign.stale && <path className="map-dog-ear" d={ear} />}
       <g fontSize={box.valueSize} className="map-flap-value" data-negative={sign.isNegative}>
         {sign.room !== undefined ? (
           <Word box={box} text={sign.value} unit={unit} middle={middle} />
@@ -263,6 +249,7 @@ export function SignBoard({
           {sign.age ?? sign.note}
         </text>
       )}
+      <LagBar box={box} unit={unit} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + 0.42 * box.valueSize} y={valueEnd} line={statusLine} />
       {lampsOf(sign).map((lamp, i, all) => (
         <StatusLamp

@@ -141,6 +141,7 @@ export const en = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p: { n: number }) => `${p.n} primaries at once`,
       follower: 'follower',
+      hasPrimary: 'has the primary',
       noPrimary: 'has no primary',
       lag: (p: { seconds: string }) => `follower, lag ${p.seconds} s`,
       lagBrief: (p: { seconds: string }) => `lag ${p.seconds} s`,

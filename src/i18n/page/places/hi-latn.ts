@@ -93,6 +93,7 @@ export const hiLatn: PlaceMessages = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p) => `ek saath ${p.n} primary`,
       follower: 'follower',
+      hasPrimary: 'primary yahin hai',
       noPrimary: 'iska primary nahi',
       lag: (p) => `follower, lag ${p.seconds} s`,
       lagBrief: (p) => `lag ${p.seconds} s`,

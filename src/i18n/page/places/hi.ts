@@ -141,6 +141,7 @@ export const hi: PlaceMessages = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p) => `एक साथ ${p.n} primary`,
       follower: 'follower',
+      hasPrimary: 'primary यहीं है',
       noPrimary: 'इसका primary नहीं',
       lag: (p) => `follower, lag ${p.seconds} s`,
       lagBrief: (p) => `lag ${p.seconds} s`,

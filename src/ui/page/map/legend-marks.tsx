@@ -20,6 +20,7 @@ import { useMessages } from '../../base/context.ts';
 import { MapCables } from '../../map/map-cables.tsx';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
+import { LagRing } from '../../map/map-lag.tsx';
 import { MapPatterns } from '../../map/map-land.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
 import { MapCounter, Swatch } from '../../map/map-plates.tsx';
@@ -43,6 +44,7 @@ export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], re
       [
         'sign',
         'stale',
+        'lag',
         'leader',
         'running',
         'refusing',
@@ -180,6 +182,8 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'sign':
     case 'stale':
       return sign(words, mark === 'stale');
+    case 'lag':
+      return <LagRing at={MIDDLE} unit={0.9 * UNIT} lag={0.7} />;
     case 'negative':
       return sign(words, false, -100);
     case 'cut-off':

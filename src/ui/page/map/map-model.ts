@@ -27,7 +27,7 @@ import type { SignedAtlas } from '../../map/use-atlas.ts';
 import { sideName } from '../../text/sides.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';
-import { withBriefStatus, withReplication } from './replication-signs.ts';
+import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 
 export type MapState = Pick<
   State,
@@ -64,7 +64,8 @@ export function mapModel(
         );
   const gathered = withBriefStatus(gather?.(words, visibleSigns) ?? visibleSigns);
   return {
-    signs: short ? fewEnough(gathered, state) : gathered,
+    signs: short ? fewEnough(gathered, state).map(withOneAge) : gathered,
+    lags: lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
       const name = personName(words, phone.client);
@@ -284,9 +285,13 @@ function countsOf(
   { copies, of, deciders, hosts }: Omit<Group, 'statement'>,
 ): Pick<ChipModel, 'copies' | 'short'> {
   const votes = votesOf(deciders, hosts);
-  return votes.of === of
-    ? { copies: map.ofCopies({ copies, of }), short: `${copies}/${of}` }
-    : { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
+  if (votes.of === of) return { copies: map.ofCopies({ copies, of }), short: `${copies}/${of}` };
+  if (votes.of > 1) return { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
+  // A sole voter is a primary, and nobody votes.
+  const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
+  return votes.have > 0
+    ? { copies: hasPrimary, short: primary }
+    : { copies: noPrimary, short: noPrimaryBrief };
 }
 
 function counter(words: Messages, { slice, openingStep, facts }: MapState): MapModel['counter'] {

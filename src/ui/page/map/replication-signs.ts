@@ -1,4 +1,5 @@
 /** Adds to a replica's value label whether it is primary or follower, and its replication lag. */
+import type { ReplicationLag } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import { textWidth } from '../../../render/text-width.ts';
@@ -6,7 +7,22 @@ import type { ReplicationRole } from '../../../worker/shared/slice-types.ts';
 
 type Words = Messages['map']['replication'];
 
-const secondsOf = (micros: number): string => (micros / 1e6).toFixed(1);
+const secondsOf = ({ time, entries }: ReplicationLag): string =>
+  time === 0 && entries > 0 ? '<0.1' : (time / 1e6).toFixed(1);
+
+/** The gauge is logarithmic between these lags, in microseconds, so that both a batch interval and an outage show. */
+const GAUGE = { from: 200_000, to: 20_000_000 };
+
+function gaugeOf(now: ReplicationRole): { readonly lag?: number } {
+  if (now.role !== 'follower' || !now.lag?.time) return {};
+  const share = Math.log1p(now.lag.time / GAUGE.from) / Math.log1p(GAUGE.to / GAUGE.from);
+  return { lag: Math.min(1, share) };
+}
+
+export const lagsOf = (signs: readonly SignModel[]): Readonly<Record<string, number>> =>
+  Object.fromEntries(
+    signs.flatMap(({ host, status }) => (status?.lag ? [[host, status.lag]] : [])),
+  );
 
 function linesOf(words: Words, now: ReplicationRole): readonly [string, string] {
   if (now.role === 'down') return [words.down, ''];
@@ -15,16 +31,16 @@ function linesOf(words: Words, now: ReplicationRole): readonly [string, string] 
       ? [words.splitBrain, words.primaries({ n: now.primaries })]
       : [words.primary, words.takesWrites];
   if (!now.lag) return [words.follower, words.noPrimary];
-  const { time, entries } = now.lag;
+  const { entries } = now.lag;
   return [
-    words.lag({ seconds: secondsOf(time) }),
+    words.lag({ seconds: secondsOf(now.lag) }),
     entries === 0 ? words.upToDate : words.behind({ n: entries }),
   ];
 }
 
 function briefOf(words: Words, now: ReplicationRole): string {
   if (now.role !== 'follower') return linesOf(words, now)[0];
-  return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag.time) }) : words.noPrimaryBrief;
+  return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
 /** A city's label shows its primary, or else the running follower that is furthest behind. */
@@ -55,6 +71,16 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
+/** On a small map, a sign that states its value's age has no room for the lag too, and keeps only the gauge. */
+export function withOneAge(sign: SignModel): SignModel {
+  const { status, age, leader } = sign;
+  if (!status || age === undefined || leader) return sign;
+  return {
+    ...sign,
+    status: { ...status, lines: [] },
+  };
+}
+
 /** The roles with the longest lines, so that a label keeps its size while the lag changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
@@ -83,7 +109,7 @@ export function withReplication(
   const added = spoken(lines);
   return {
     ...sign,
-    status: { lines, room, brief, rank: rankOf(now) },
+    status: { lines, room, brief, rank: rankOf(now), ...gaugeOf(now) },
     tagRoom: words.primary,
     ...(sign.leader && { leads: words.primary }),
     ...(now.role === 'primary' && now.primaries > 1 && { isRival: true }),

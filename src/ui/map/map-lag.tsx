@@ -1,0 +1,50 @@
+/** A replica's role and replication lag, as text and as gauges. `lag` is how full a gauge is, up to 1. */
+import { letterIn } from '../../render/age-line.ts';
+import type { Point } from '../../render/geometry.ts';
+import type { SignBox } from '../../render/layout.ts';
+import type { SignModel } from '../../render/map-model.ts';
+
+/** A ring around a follower's node, which closes clockwise as its replication lag grows. */
+export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: number }) {
+  const ring = { r: 0.85 * unit, pathLength: 1, strokeDasharray: `${lag} 1` };
+  return (
+    <g className="map-lag" transform={`translate(${at.x} ${at.y}) rotate(-90)`}>
+      <circle {...ring} strokeWidth={0.5 * unit + 2} />
+      <circle {...ring} strokeWidth={0.5 * unit} />
+    </g>
+  );
+}
+
+/** A bar along the bottom of a follower's sign. It stops short of the corner that is folded on a stale one. */
+export function LagBar({
+  box,
+  unit,
+  lag,
+}: {
+  box: SignBox;
+  unit: number;
+  lag: number | undefined;
+}) {
+  if (lag === undefined) return null;
+  const { x, y, width, height } = box.rect;
+  const d = `M${x + 0.24 * unit} ${y + height - 0.1 * unit}h${lag * (width - 1.2 * unit)}`;
+  return <path className="map-lag-bar" d={d} strokeWidth={0.26 * unit} />;
+}
+
+export function StatusLines({
+  sign,
+  x,
+  y,
+  line,
+}: {
+  sign: SignModel;
+  x: number;
+  y: number;
+  line: number;
+}) {
+  return sign.status?.lines.map((text, i) => (
+    <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
+      {` ${text}`}
+    </text>
+  ));
+}
