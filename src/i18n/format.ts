@@ -59,7 +59,9 @@ export function exactMoment(micros: number): string {
 
 /** A speed factor: 1/25, 1/4, 1x, 10x. */
 export function factor(value: number): string {
-  return value < 1 ? `1/${Math.round(1 / value)}` : `${Math.round(value)}x`;
+  return value < 1
+    ? `1/${Math.round(1 / value)}`
+    : `${value < 2 ? Number(value.toFixed(1)) : Math.round(value)}x`;
 }
 
 export function list(items: readonly string[], and: string): string {

@@ -17,7 +17,7 @@ export const hiLatn: GalleryMessages = {
   ofSystem: (p) => `${p.name}: Try kijiye`,
   show: 'Dikhaiye',
   showThis: (p) => `Dikhaiye: ${p.title}`,
-  skip: 'Fast-forward',
+  skip: 'Aage badhiye',
   another: 'Doosra',
   nextTry: 'Doosra example',
   shown: (p) => `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,

@@ -1,7 +1,7 @@
 import type { PolicyMessages } from './en.ts';
 
 export const hiLatn: PolicyMessages = {
-  recent: ({ time }) => `Pichhle ${time}`,
+  recent: ({ time }) => time,
   unanswered: 'jawab nahi mila',
   noAction: 'koi action nahi',
   row: (p) =>

@@ -20,8 +20,8 @@ export const STORY: SystemStory = {
       steps: [
         step(1500, edgeOff),
         step(2500, pays('asha', 100), 'try.edge-off.1'),
-        step(4500, reads('asha', WALLET), 'try.edge-off.2'),
-        step(9000, reads('asha', WALLET), 'try.edge-off.3'),
+        step(4000, reads('asha', WALLET), 'try.edge-off.2'),
+        step(6600, reads('asha', WALLET), 'try.edge-off.3'),
       ],
     },
     {

@@ -19,7 +19,7 @@ export function usePhone(phone: PhoneState) {
       whereIs(words, state, phone.client).place,
       phone.last ? askedHost(state.scenario, phone.last) : '',
       // Round to whole seconds, so that the client's card re-renders once a second and not on every frame.
-      Math.floor((state.playhead - (phone.toldAt ?? 0)) / 1_000_000),
+      Math.floor((state.playhead - (phone.asOf ?? phone.toldAt ?? 0)) / 1_000_000),
     ]),
   );
   const name = personName(words, phone.client);
@@ -40,7 +40,7 @@ export function ClientBadge({ client }: { readonly client: string }) {
 }
 
 /**
- * Shows how long ago the client learned its value. `toldAt` is null for the initial balance, which is known
+ * Shows how long ago the client learned its value, plus the age that the reply stated. `toldAt` is null for the initial balance, which is known
  * without a read.
  */
 export function ValueAge(props: {

@@ -1,8 +1,12 @@
-import type { Try } from '../../../engine/internal.ts';
+import type { SystemRecord, Try } from '../../../engine/internal.ts';
+import { choicesInView, optionInForce } from '../../../store/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
+import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
+import type { ShellContext } from '../../base/context.ts';
+import { labelOf } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useSystemText } from '../../base/system.ts';
@@ -15,6 +19,18 @@ import './systems.css';
 
 interface Props {
   readonly says: GalleryMessages;
+}
+
+/** The name of the choice that the system starts in. A strategy's mode would mislead: asynchronous replication runs on Raft. */
+function firstChoice(shell: ShellContext, record: SystemRecord): string {
+  const { scenario } = record;
+  const { mode } = mainService(scenario);
+  const now = shell.app.store.getState();
+  const choices = choicesInView(record, scenario);
+  const run = { ...now.run, settings: [] };
+  const slice = { ...now.slice, switched: null };
+  const option = optionInForce(choices, { run, scenario, mode, slice });
+  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].term;
 }
 
 export function SystemPanel() {
@@ -30,13 +46,25 @@ export function SystemPanel() {
     enterPresenterView(shell);
   };
   const { tries = [], endings } = system?.record ?? {};
+  const demos = tries.length > 0 && (
+    <>
+      <h3>{says.tries}</h3>
+      <ol className="plain-list system-tries">
+        {tries.map((one) => (
+          <TryRow key={one.id} says={says} one={one} />
+        ))}
+      </ol>
+    </>
+  );
+  // On a small screen the map has no card for the demos, so they come first here.
+  const areDemosFirst = matchMedia(BREAKPOINTS.compact).matches;
   return (
     <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
+      {areDemosFirst && demos}
       <p>{system?.text['summary'] ?? system?.text['about']}</p>
       {system?.text['why'] && (
         <p className="second">
-          <strong>{words.rules[mainService(system.record.scenario).mode].term}.</strong>{' '}
-          {system.text['why']}
+          <strong>{firstChoice(shell, system.record)}.</strong> {system.text['why']}
         </p>
       )}
       <p className="system-ways">
@@ -55,16 +83,7 @@ export function SystemPanel() {
         )}
       </p>
       {endings && <SoFar says={says} />}
-      {tries.length > 0 && (
-        <>
-          <h3>{says.tries}</h3>
-          <ol className="plain-list system-tries">
-            {tries.map((one) => (
-              <TryRow key={one.id} says={says} one={one} />
-            ))}
-          </ol>
-        </>
-      )}
+      {!areDemosFirst && demos}
       <OftenSaid says={says} />
     </Panel>
   );

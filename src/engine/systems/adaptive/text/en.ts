@@ -4,12 +4,12 @@ export const text = {
   about:
     'A policy lowers the consistency level when a replica sees trouble. It can be right, needless, late, blind or oscillating.',
   summary:
-    'Nine replicas keep a shop’s prices. Shoppers grow from 52 to 80 at 12 s, and to 120 at 24 s. Each replica follows a policy, and sees only its own load and messages. Every change is judged against the same run at fixed QUORUM. A simplified model, not affiliated with any shop.',
+    'Nine replicas keep a shop’s prices. Shoppers grow from 52 to 80 at 12 s, and to 120 at 24 s. Each replica follows a policy, and sees only its own load and messages. Every change is judged against the same run at fixed QUORUM. Of two prices set at once, one overwrites the other unseen: a lost write, even in a linearizable run. A simplified model, not affiliated with any shop.',
   why: 'Tonight everybody shops. You are asleep, and the replicas follow the policy that you wrote yesterday.',
   'try.peak': 'A policy saves the Diwali peak',
   'try.peak.see': 'One run follows the load; the other stays at QUORUM.',
-  'try.peak.1': 'The peak: 300 requests a second, half of them in Mumbai.',
-  'try.peak.2': 'Mumbai sees its load and drops to ONE. At fixed QUORUM its queues overflow.',
+  'try.peak.1': 'The peak: 300 requests a second, about 50 at each replica in Mumbai.',
+  'try.peak.2': 'That is over 40, so Mumbai drops to ONE. At fixed QUORUM its queues overflow.',
   'try.needless': 'Needless: one replica crashes',
   'try.needless.see': 'The policy lowers the level if any replica is silent.',
   'try.needless.1': 'One replica is down, and the other eight drop to LOCAL_QUORUM.',
@@ -53,7 +53,7 @@ export const text = {
   // Controls: choices, sliders and readings.
   choices: 'Policy',
   'choice.by-load': 'Load policy',
-  'choice.by-load.gloss': '28/s: LOCAL_QUORUM; 40/s: ONE',
+  'choice.by-load.gloss': 'LOCAL_QUORUM at 28/s per replica, ONE at 40/s',
   'choice.by-lateness': 'Lateness policy',
   'choice.by-lateness.gloss': 'LOCAL_QUORUM if 10% of replies are late',
   'choice.by-silence': 'Silence policy',

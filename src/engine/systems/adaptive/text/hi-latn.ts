@@ -4,13 +4,13 @@ export const text = {
   about:
     'Replica ko gadbad dikhe toh policy consistency level ghata deti hai. Yeh sahi bhi ho sakta hai, aur bewajah, der se ya baar-baar bhi.',
   summary:
-    'Nau replicas ek dukaan ke daam rakhte hain. Grahak 12 s par 52 se 80 ho jaate hain, aur 24 s par 120. Har replica ek policy maanta hai, aur usko sirf apna load aur apne messages dikhte hain. Har badlaav ko usi run se milaya jaata hai jo fixed QUORUM par chala. Yeh saral model hai, kisi dukaan se juda nahi.',
+    'Nau replicas ek dukaan ke daam rakhte hain. Grahak 12 s par 52 se 80 ho jaate hain, aur 24 s par 120. Har replica ek policy maanta hai, aur usko sirf apna load aur apne messages dikhte hain. Har badlaav ko usi run se milaya jaata hai jo fixed QUORUM par chala. Do daam ek saath likhe jaayein toh ek doosre ko mita deta hai: yeh lost write hai, chahe run linearizable ho. Yeh saral model hai, kisi dukaan se juda nahi.',
   why: 'Aaj raat sab khareedari karenge. Aap so rahe honge, aur replicas aapki kal likhi policy par chalenge.',
   'try.peak': 'Policy Diwali ka peak sambhaalti hai',
   'try.peak.see': 'Ek run load dekhta hai, doosra QUORUM par rehta hai.',
-  'try.peak.1': 'Peak aa gaya: har second 300 requests, aadhi Mumbai mein.',
+  'try.peak.1': 'Peak aa gaya: har second 300 requests, Mumbai ke har replica par kareeb 50.',
   'try.peak.2':
-    'Mumbai apna load dekhkar ONE par aa gaya. Fixed QUORUM par uski queues bhar jaati hain.',
+    'Load 40 se upar hai, isliye Mumbai ONE par aa gaya. Fixed QUORUM par uski queues bhar jaati hain.',
   'try.needless': 'Bewajah: ek replica crash hota hai',
   'try.needless.see': 'Koi bhi replica chup ho toh policy level ghata deti hai.',
   'try.needless.1': 'Ek replica band hai, aur baaki aath LOCAL_QUORUM par aa gaye.',
@@ -58,7 +58,7 @@ export const text = {
   // Controls: choices, sliders and readings.
   choices: 'Policy',
   'choice.by-load': 'Load policy',
-  'choice.by-load.gloss': '28/s: LOCAL_QUORUM; 40/s: ONE',
+  'choice.by-load.gloss': 'ek replica par 28/s: LOCAL_QUORUM; 40/s: ONE',
   'choice.by-lateness': 'Deri wali policy',
   'choice.by-lateness.gloss': '10% jawab late hon toh LOCAL_QUORUM',
   'choice.by-silence': 'Chuppi wali policy',

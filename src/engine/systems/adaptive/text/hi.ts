@@ -4,12 +4,13 @@ export const text = {
   about:
     'Replica को गड़बड़ दिखे तो policy consistency level घटा देती है। यह सही भी हो सकता है, और बेवजह, देर से या बार-बार भी।',
   summary:
-    'नौ replica एक दुकान के दाम रखते हैं। ग्राहक 12 s पर 52 से 80 हो जाते हैं, और 24 s पर 120। हर replica एक policy मानता है, और उसे सिर्फ़ अपना load और अपने मैसेज दिखते हैं। हर बदलाव को उसी रन से मिलाया जाता है जो हमेशा QUORUM पर चला। यह सरल मॉडल है, किसी दुकान से जुड़ा नहीं।',
+    'नौ replica एक दुकान के दाम रखते हैं। ग्राहक 12 s पर 52 से 80 हो जाते हैं, और 24 s पर 120। हर replica एक policy मानता है, और उसे सिर्फ़ अपना load और अपने मैसेज दिखते हैं। हर बदलाव को उसी रन से मिलाया जाता है जो हमेशा QUORUM पर चला। दो दाम एक साथ लिखे जाएँ तो एक दूसरे को मिटा देता है: यह lost write है, चाहे रन linearizable हो। यह सरल मॉडल है, किसी दुकान से जुड़ा नहीं।',
   why: 'आज रात सब ख़रीदारी करेंगे। आप सो रहे होंगे, और replica आपकी कल लिखी policy पर चलेंगे।',
   'try.peak': 'Policy दिवाली का peak सँभालती है',
   'try.peak.see': 'एक रन load देखता है, दूसरा QUORUM पर रहता है।',
-  'try.peak.1': 'Peak आ गया: हर सेकंड 300 रिक्वेस्ट, आधी मुंबई में।',
-  'try.peak.2': 'मुंबई अपना load देखकर ONE पर आ गया। QUORUM पर टिके रहने से उसकी queue भर जाती है।',
+  'try.peak.1': 'Peak आ गया: हर सेकंड 300 रिक्वेस्ट, मुंबई के हर replica पर क़रीब 50।',
+  'try.peak.2':
+    'Load 40 से ऊपर है, इसलिए मुंबई ONE पर आ गया। QUORUM पर टिके रहने से उसकी queue भर जाती है।',
   'try.needless': 'बेवजह: एक replica crash होता है',
   'try.needless.see': 'कोई भी replica चुप हो तो policy level घटा देती है।',
   'try.needless.1': 'एक replica बंद है, और बाकी आठ LOCAL_QUORUM पर आ गए।',
@@ -53,7 +54,7 @@ export const text = {
   // Controls: choices, sliders and readings.
   choices: 'नीति',
   'choice.by-load': 'लोड के हिसाब से',
-  'choice.by-load.gloss': '28/s: LOCAL_QUORUM; 40/s: ONE',
+  'choice.by-load.gloss': 'एक replica पर 28/s: LOCAL_QUORUM; 40/s: ONE',
   'choice.by-lateness': 'देरी वाली policy',
   'choice.by-lateness.gloss': '10% जवाबों में देर हो तो LOCAL_QUORUM',
   'choice.by-silence': 'चुप्पी वाली policy',

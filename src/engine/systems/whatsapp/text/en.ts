@@ -25,7 +25,7 @@ export const text = {
   'try.routes-stay.1': 'Mumbai takes Asha’s post by itself.',
   'try.routes-stay.2': 'Ravi is answered too, with a stale read: nothing new from other regions.',
   'end.missing':
-    'People on the move missed their own post {missing|time|times}. It was not lost, only not there yet.',
+    'In all five regions, travellers missed their own post {missing|time|times}. It was late, not lost.',
   'end.seen': 'Nobody missed their own post. Asha’s last read took {asha-latency}.',
   'end.refused':
     'Nobody missed their own post, but people on the move were refused {own-refused|time|times}.',
@@ -57,11 +57,11 @@ export const text = {
   'policy.withdrawn': 'no route',
   'variant.calm': 'No fault',
   'variant.mumbai-off': 'Mumbai cut off',
-  'variant.october-2021': 'October 2021',
+  'variant.october-2021': 'No backbone, no routes (2021)',
   'variant.routes-stay': 'No backbone, routes stay',
-  'reading.missing': 'Own post missing',
+  'reading.missing': 'Own post missing, all\u00a0regions',
   'reading.missing.gloss':
-    'Violations of read-your-writes. Twenty authors look at their posts in another region, 1 s after posting; Asha’s reads count too.',
+    'Violations of read-your-writes. Twenty authors look at their posts in another region, 1 s after posting; Asha’s reads count too. The dashboard counts only Mumbai’s posts, but friends’ stale reads as well.',
   'reading.own-refused': 'Own read refused',
   'reading.own-refused.gloss':
     'Reads of one’s own posts that got no answer. In a partition, the guarantee holds by refusing.',

@@ -30,7 +30,7 @@ export const text = {
   'try.routes-stay.2':
     'Ravi ko bhi jawab milta hai, par stale read: doosre regions se kuch naya nahi aata.',
   'end.missing':
-    'Safar karne walon ko {missing} baar apni hi post nahi dikhi. Woh khoyi nahi thi, bas pahunchi nahi thi.',
+    'Paanchon regions mein musafiron ko {missing} baar apni post nahi dikhi. Woh late thi, khoyi nahi.',
   'end.seen': 'Kisi ki apni post gayab nahi hui. Asha ke aakhri read mein {asha-latency} lage.',
   'end.refused':
     'Kisi ki apni post gayab nahi hui, par safar karne walon ko {own-refused} baar mana hua.',
@@ -63,11 +63,11 @@ export const text = {
   'policy.withdrawn': 'route nahi',
   'variant.calm': 'Koi kharabi nahi',
   'variant.mumbai-off': 'Mumbai kata',
-  'variant.october-2021': 'October 2021',
+  'variant.october-2021': 'Backbone aur routes band (2021)',
   'variant.routes-stay': 'Backbone band, routes chalu',
-  'reading.missing': 'Apni post gayab',
+  'reading.missing': 'Apni post gayab, sab\u00a0regions',
   'reading.missing.gloss':
-    'Read-your-writes ke violations. Bees users post karne ke 1 s baad doosre region se apni posts dekhte hain; Asha ke reads bhi gine jaate hain.',
+    'Read-your-writes ke violations. Bees users post karne ke 1 s baad doosre region se apni posts dekhte hain; Asha ke reads bhi gine jaate hain. Dashboard sirf Mumbai ki posts ginta hai, par doston ke stale reads bhi.',
   'reading.own-refused': 'Apna read mana',
   'reading.own-refused.gloss':
     'Apni posts ke woh reads jinka jawab nahi mila. Partition mein guarantee mana karke hi nibhti hai.',

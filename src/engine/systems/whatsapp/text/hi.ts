@@ -24,8 +24,7 @@ export const text = {
   'try.routes-stay.see': 'Backbone बंद होता है, पर सब अपने region तक पहुँच सकते हैं।',
   'try.routes-stay.1': 'मुंबई अकेले ही आशा की पोस्ट ले लेता है।',
   'try.routes-stay.2': 'रवि को भी जवाब मिलता है, पर stale read: दूसरे region से कुछ नया नहीं आता।',
-  'end.missing':
-    'सफ़र करने वालों को {missing} बार अपनी ही पोस्ट नहीं दिखी। वह खोई नहीं थी, बस पहुँची नहीं थी।',
+  'end.missing': 'पाँचों region में मुसाफ़िरों को {missing} बार अपनी पोस्ट नहीं दिखी। वह देर से आई, खोई नहीं।',
   'end.seen': 'किसी की अपनी पोस्ट ग़ायब नहीं हुई। आशा के आख़िरी read में {asha-latency} लगे।',
   'end.refused': 'किसी की अपनी पोस्ट ग़ायब नहीं हुई, पर सफ़र करने वालों को {own-refused} बार मना हुआ।',
   'end.withdrawn':
@@ -56,11 +55,11 @@ export const text = {
   'policy.withdrawn': 'route नहीं',
   'variant.calm': 'कोई ख़राबी नहीं',
   'variant.mumbai-off': 'मुंबई कटा',
-  'variant.october-2021': 'अक्टूबर 2021',
+  'variant.october-2021': 'Backbone और route बंद (2021)',
   'variant.routes-stay': 'Backbone बंद, route चालू',
-  'reading.missing': 'अपनी पोस्ट ग़ायब',
+  'reading.missing': 'अपनी पोस्ट ग़ायब, सब\u00a0region',
   'reading.missing.gloss':
-    'Read-your-writes के violation। बीस लोग पोस्ट करने के 1 s बाद दूसरे region से अपनी पोस्ट देखते हैं; आशा के read भी गिने जाते हैं।',
+    'Read-your-writes के violation। बीस लोग पोस्ट करने के 1 s बाद दूसरे region से अपनी पोस्ट देखते हैं; आशा के read भी गिने जाते हैं। Dashboard सिर्फ़ मुंबई की पोस्ट गिनता है, पर दोस्तों के stale read भी।',
   'reading.own-refused': 'अपना read मना',
   'reading.own-refused.gloss':
     'अपनी पोस्ट के वे read जिनका जवाब नहीं मिला। Partition में गारंटी मना करके ही निभती है।',
