@@ -5,8 +5,9 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { INITIAL } from '../model.ts';
-import type { Micros } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
+import type { ServiceCallHop } from './call-paths.ts';
 import type { LostWrite } from './measures.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -27,7 +28,10 @@ function describe(write: OperationRecord): LostWrite {
 export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
-/** The writes invoked at `since` or later that none of the `counted` replicas has, in memory or on disk. */
+/**
+ * The writes to `service`, invoked at `since` or later, that none of the `counted` replicas has, in memory or on disk.
+ * A flow's call is not in the history, so it is reported as the client's operation for which it was made.
+ */
 export function rolledBack(
   service: Service,
   watched: LiveRunState,
@@ -35,17 +39,22 @@ export function rolledBack(
   counted = onSurvivingBranch<ReplicaView>,
 ): LostWrite[] {
   if (!hasForked(service, watched)) return [];
-  const { replicas, history } = watched;
+  const { replicas, history, calls } = watched;
   const surviving = new Set<number>();
   for (const replica of counted(service.slots.map((slot) => replicas[slot]!))) {
     for (const id of replica.protocol.branches?.operations(replica, 0) ?? []) surviving.add(id);
   }
+  const isGone = (id: OperationId, to: string, askedAt: Micros): boolean =>
+    to === service.name && askedAt >= since && !surviving.has(id);
+  const isCallGone = ({ call, service: callee, askedAt, answer }: ServiceCallHop): boolean =>
+    answer?.yes === true && isGone(call, callee, askedAt);
   const lost: LostWrite[] = [];
   for (let at = 0; at < history.length; at++) {
     const write = history.at(at)!;
-    const isAcknowledged = write.outcome === 'ok' && write.op.f !== 'read';
-    if (!isAcknowledged || write.service !== service.name || write.invokedAt < since) continue;
-    if (!surviving.has(write.id)) lost.push(describe(write));
+    const { id, op, outcome } = write;
+    if (op.f === 'read' || outcome === null) continue;
+    const isOwnGone = outcome === 'ok' && isGone(id, write.service, write.invokedAt);
+    if (isOwnGone || calls?.of(id).some(isCallGone)) lost.push(describe(write));
   }
   return lost;
 }

@@ -1,6 +1,7 @@
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
+import type { CallPaths } from './call-paths.ts';
 
 /** The parts of a scenario that stay constant during a run. */
 export interface World {
@@ -43,6 +44,8 @@ export interface World {
 export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;
+  /** The calls that flows have made for each operation. Absent if the scenario has no flows. */
+  readonly calls?: CallPaths | undefined;
 }
 
 /** Returns a lookup of a running replica's version of each key, valid until its next step. */

@@ -91,7 +91,7 @@ class Composed implements Simulation {
     this.scenario = scenario;
     this.kernel = kernel;
     const { history } = this.clients;
-    this.measurer?.attach({ replicas: kernel.replicas, history });
+    this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
     this.observer(EventLog)?.attach(history, this.measurer);
   }
 

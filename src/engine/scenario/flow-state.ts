@@ -6,6 +6,7 @@ import { KINDS } from '../datatypes/index.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import { actionFieldsOf, stepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Content, HeldVersion, Key, OperationId } from '../model.ts';
 import { convergedContent } from './balances.ts';
 import { kindsAmong } from './kinds.ts';
@@ -53,7 +54,8 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   const byKey = new Map<string, Content>();
   /** What the running replicas will converge on; null if all are down. */
   const newest = (service: string, key: Key): Content | null => {
-    const up = replicas.filter((one) => ids[one.service] === service && one.state);
+    const running = replicas.filter((one) => ids[one.service] === service && one.state);
+    const up = onSurvivingBranch(running);
     if (up.length === 0) return null;
     const name = `${service}/${key}`;
     if (!byKey.has(name)) {

@@ -58,9 +58,12 @@ export function flowing(
   return { clients: new CheckingClients(configs, own, history), observers: [new CallPaths()] };
 }
 
+export const callPathsOf = ({ observers }: Kernel): CallPaths | undefined =>
+  observers.find((observer) => observer instanceof CallPaths);
+
 export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
-  const { clients, observers, replicas } = kernel;
-  const callPaths = observers.find((observer) => observer instanceof CallPaths);
+  const { clients, replicas } = kernel;
+  const callPaths = callPathsOf(kernel);
   if (!callPaths || !(clients instanceof CheckingClients)) return null;
   const flows: Flows = {
     way: (operation) => callPaths.of(operation),

@@ -8,7 +8,7 @@ import { PROTOCOLS } from '../protocol/index.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
 import { refusedBy } from './key-operations.ts';
 import { callsOn } from './calls-on.ts';
-import { flowing, flowsOf } from './flows.ts';
+import { callPathsOf, flowing, flowsOf } from './flows.ts';
 import { kindsAmong } from './kinds.ts';
 import { readStatusAt } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
@@ -27,7 +27,7 @@ export const fullEngineParts: FullEngineParts = {
   streams: (core, port) => new Streams(core, port),
   interception: (port) => new Interception(port),
   calls: callsOn,
-  flows: { flowing, of: flowsOf },
+  flows: { flowing, of: flowsOf, calls: callPathsOf },
   messageFaults,
   succession: modeSwitch,
   policies,

@@ -15,7 +15,7 @@ import { MODE_PRESETS } from '../protocol/modes.ts';
 import { runningRaft } from '../protocol/raft/plain.ts';
 import type { ProtocolRecord, RunningRecord } from '../protocol/record.ts';
 import type { refusedBy } from './key-operations.ts';
-import type { flowing, flowsOf } from './flows.ts';
+import type { callPathsOf, flowing, flowsOf } from './flows.ts';
 import type { readStatusAt } from './read-availability.ts';
 import type { measuresIn } from './missing.ts';
 import type { policies } from './policies.ts';
@@ -39,7 +39,11 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly streams: StreamsFor;
   readonly interception: InterceptionFor;
   readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallsFor;
-  readonly flows: { readonly flowing: typeof flowing; readonly of: typeof flowsOf };
+  readonly flows: {
+    readonly flowing: typeof flowing;
+    readonly of: typeof flowsOf;
+    readonly calls: typeof callPathsOf;
+  };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
   readonly policies: typeof policies;
