@@ -236,8 +236,8 @@ export type Input<T extends ProtocolTypes> =
       readonly now: Micros;
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
-      /** Positive sequence number. A later request has a higher one. */
-      readonly order: number;
+      /** Positive sequence number. A later request has a higher one. Default: after all that the replica knows. */
+      readonly order?: number;
     }
   | {
       /** Makes this replica the leader of `members` without their consent. Acknowledged writes may be lost. */
@@ -248,8 +248,12 @@ export type Input<T extends ProtocolTypes> =
       readonly members: readonly ReplicaId[];
       /** How long it takes until the replica serves requests. */
       readonly delay: Micros;
-      /** Of two takeovers that do not know of each other, the higher wins. Usually the time; 0 yields to any other. */
-      readonly order: number;
+      /** As for `configure`. */
+      readonly order?: number;
+      /** The highest epoch that the sender has found at any replica. The new one is above it. */
+      readonly after?: number;
+      /** Set if the replica only goes on as leader, and so yields to any other takeover from its epoch. */
+      readonly yields?: true;
     }
   | {
       /** Asks the leader to hand over to replica `to`. Other replicas ignore it. */

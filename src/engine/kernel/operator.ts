@@ -1,5 +1,6 @@
 /** Turns the interventions that change a service's voters or leader into inputs of its replicas. */
 import type { Input, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
+import type { ReplicaView } from './ports.ts';
 import type { ResolvedIntervention } from './spec.ts';
 
 export type OperatorRequest = Extract<
@@ -7,14 +8,21 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
+/** An operator reads every replica's disk before a takeover, so the new epoch outranks all earlier ones. */
+export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
+  Math.max(
+    ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),
+  );
+
 /** Null if the request is not for this replica. */
 export function operatorInput(
   request: OperatorRequest,
   replica: ReplicaId,
   times: { readonly now: Micros; readonly steady: Micros; readonly order: number },
+  after: number,
 ): Input<ProtocolTypes> | null {
   if (request.kind === 'members') return { kind: 'configure', ...times, members: request.members };
   const { kind, to, members, delay } = request;
   if (kind === 'transfer') return { kind, ...times, to, ...(members && { members }) };
-  return replica === to ? { kind, ...times, members: members ?? [to], delay } : null;
+  return replica === to ? { kind, ...times, members: members ?? [to], delay, after } : null;
 }

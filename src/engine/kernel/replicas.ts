@@ -12,7 +12,7 @@ import type { Rejections } from './host-queue.ts';
 import { isClientLeg } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
-import { operatorInput } from './operator.ts';
+import { highestEpoch, operatorInput } from './operator.ts';
 import type { OperatorRequest } from './operator.ts';
 import { Outbox } from './outbox.ts';
 import { replicasOf } from './replica.ts';
@@ -270,10 +270,11 @@ export class Replicas implements HostPort {
   /** Passes an operator's request to the running replicas that it concerns. One that is down or paused misses it. */
   instruct(request: OperatorRequest): void {
     const { now: order } = this.core;
+    const epoch = highestEpoch(this.all, request.service);
     for (const replica of this.all) {
       if (replica.service !== request.service || !replica.up || replica.paused) continue;
       const times = { now: this.clocks.shown(replica), steady: this.clocks.steady(replica), order };
-      const input = operatorInput(request, replica.id, times);
+      const input = operatorInput(request, replica.id, times, epoch);
       if (!input) continue;
       const cause = timerCause(replica.slot, hashText(input.kind), order);
       this.step(replica, input, { cause, depth: 0, index: 0 });

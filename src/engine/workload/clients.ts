@@ -327,8 +327,12 @@ export class SimulatedClients implements ClientPort {
    * instantly, so that no operation spans two protocols.
    */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
-    this.states.forEach(({ open, slot }, client) => {
-      if (!open || !isThere(slot)) return;
+    this.states.forEach((state, client) => {
+      const { open, slot } = state;
+      if (!isThere(slot)) return;
+      // A position in the old log means nothing in the next one.
+      state.position = null;
+      if (!open) return;
       const outcome = open.op.f === 'read' ? 'failed' : 'unknown';
       this.close(now, client, open, { outcome, why: 'switched', answeredBy: [] });
     });

@@ -78,15 +78,14 @@ function commandFor(
   steady: Micros,
 ): Input<ProtocolTypes> | undefined {
   const { self, rule } = state.policy;
-  const order = Math.max(1, steady);
   if (!rule?.takeover)
-    return rule?.members && { kind: 'configure', now, steady, members: rule.members, order };
+    return rule?.members && { kind: 'configure', now, steady, members: rule.members };
   const members = [...new Set([self, ...(rule.members ?? [])])].sort((a, b) => a - b);
   if (protocol.facts(state).role !== 'leader')
-    return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0, order };
+    return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
   // A leader that goes on without the others stays in office, and yields to any of them that takes over.
-  return { kind: 'takeover', now, steady, members, delay: 0, order: 0 };
+  return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
 export function createPolicyWrapper(

@@ -126,7 +126,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        if (whenStale === 'refuse') {
+        // A client that has seen a later epoch would read the past from this epoch's leader too.
+        if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });
         }

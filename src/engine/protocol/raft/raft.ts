@@ -18,7 +18,7 @@ import type { RaftMessage, RaftRecord, Snapshot } from './messages.ts';
 import { admit, onForward, onForwardReply, onGatherTimeout, onNotLeader } from './requests.ts';
 import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
-import { FOLLOWER, cloneState } from './state.ts';
+import { FOLLOWER, cloneState, nextOrder } from './state.ts';
 import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import {
   bytes,
@@ -84,7 +84,7 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
       return admit(state, context, input.request);
     case 'configure':
       if (!context.extension) throw new Error('members change with the whole engine only');
-      state.wanted = { members: input.members, order: input.order };
+      state.wanted = { members: input.members, order: input.order ?? nextOrder(state) };
       return;
     case 'synced':
       return onSynced(state, context, input.record);

@@ -207,6 +207,10 @@ export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: 
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
+/** The sequence number that supersedes every membership request of which this replica knows. */
+export const nextOrder = ({ configuration, wanted }: RaftState): number =>
+  Math.max(configuration.order, wanted?.order ?? 0) + 1;
+
 /** The vote to persist; always null with the injected bug `vote-not-persisted`. */
 export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;

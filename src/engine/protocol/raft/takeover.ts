@@ -10,7 +10,8 @@ import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
 import { onStored } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
-import { applyCommitted, startRound } from './replicate.ts';
+import { advanceReads } from './reads.ts';
+import { applyCommitted, confirmRounds, startRound } from './replicate.ts';
 import { loseLeader, resetElectionTimer, stepDown } from './roles.ts';
 import {
   install,
@@ -19,8 +20,9 @@ import {
   snapshotMessage,
   takeSnapshot,
 } from './snapshots.ts';
-import { FOLLOWER, persistVote } from './state.ts';
+import { FOLLOWER, nextOrder, persistVote } from './state.ts';
 import type { RaftContext, RaftState, RaftTypes } from './state.ts';
+import { abortTransfer } from './transfer.ts';
 
 type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
 type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
@@ -45,18 +47,27 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   loseLeader(state, context);
 }
 
-/** A leader that takes over without a delay stays in office, and acknowledges the writes that were waiting. */
-export function takeOver(
-  state: RaftState,
-  context: RaftContext,
-  { members, delay, order }: Takeover,
-): void {
-  const { log, self } = state;
+/** More than the number of times that a leader can go on alone in one run. */
+const CONTINUATIONS = 2 ** 20;
+
+/**
+ * An epoch packs three numbers, which compare in this order: the takeovers in its ancestry, how often the leader has
+ * gone on alone since the last of them, and the replica's id. As in a Paxos ballot, the id breaks ties and no clock
+ * has a say.
+ */
+function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
+  const known = Math.floor(Math.max(epoch, after) / members.length);
+  const next = yields ? known + 1 : (Math.floor(known / CONTINUATIONS) + 1) * CONTINUATIONS;
+  return next * members.length + self;
+}
+
+/** A leader that takes over without a delay stays in office, and answers the requests that were waiting. */
+export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
+  const { members, delay, order = nextOrder(state) } = takeover;
+  const { log } = state;
   const { out } = context;
   if (state.role.kind !== 'leader' || delay > 0) becomeFollower(state, context);
-  // The replica's id keeps the epochs of two simultaneous takeovers apart.
-  const { length } = state.members;
-  state.epoch = Math.max(Math.floor(state.epoch / length) + 1, order) * length + self;
+  state.epoch = nextEpoch(state, takeover);
   state.wanted = null;
   out.note({ kind: 'took-over', index: lastIndex(log), members });
   const entry = {
@@ -76,8 +87,11 @@ export function takeOver(
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
   if (state.role.kind === 'leader') {
-    state.role.transfer = null;
     startRound(state, state.role, context);
+    // If it is now the only voter, no reply will come to release the reads that were waiting.
+    confirmRounds(state, state.role, context);
+    advanceReads(state, state.role, context);
+    abortTransfer(state, state.role, context);
   } else if (delay > 0) {
     state.opening = true;
     out.setTimer('election', delay, delay);

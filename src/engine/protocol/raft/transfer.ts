@@ -28,7 +28,9 @@ export function beginTransfer(
   lead.transfer = { to, members, order, round: lead.round, phase: 'checking', until };
 }
 
-function abort(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void {
+export function abortTransfer(state: RaftState, lead: LeaderState, context: RaftContext): void {
+  if (!lead.transfer) return;
+  const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
   // Serve the requests that were held meanwhile.
@@ -64,7 +66,7 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
   if (lead.kind !== 'leader' || !lead.transfer) return;
   const { to, order, until } = lead.transfer;
   const isOverruled = Math.max(wanted?.order ?? 0, state.configuration.order) > order;
-  if (isOverruled || context.now > until) return abort(state, lead, context, to);
+  if (isOverruled || context.now > until) return abortTransfer(state, lead, context);
   lead.transfer = advanced(state, lead, context, lead.transfer);
   const last = lastIndex(state.log);
   const isDrained = state.commitIndex === last && lead.reads.length === 0;
