@@ -22,8 +22,6 @@ it('a new intervention of each kind is valid in every scenario that supports the
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
-      // Its strategies send the clients to services on different hosts, so no move suits them all.
-      if (kind === 'move' && scenario.name === 'migration') continue;
       const next = defaultIntervention(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);
       if (!next) {
@@ -74,6 +72,20 @@ it('every intervention kind can be selected in the timeline, and each selection 
   expect(draftIn(house).timeline).toEqual([]);
   fireEvent.click(within(panel).getByRole('button', { name: en.redo }));
   expect(draftIn(house).timeline).toHaveLength(1);
+});
+
+it('a takeover’s delay can be set and cleared, and a transfer has none @prove', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
+  unfold(panel, en.sections.timeline);
+  fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
+  change(within(panel).getByLabelText(en.fields.act), 'takeover');
+  change(within(panel).getByLabelText(en.fields.opensAfter), '2.5');
+  expect(draftIn(house).timeline).toMatchObject([{ kind: 'takeover', delay: 2_500_000 }]);
+  change(within(panel).getByLabelText(en.fields.opensAfter), '');
+  expect(draftIn(house).timeline[0]).not.toHaveProperty('delay');
+  change(within(panel).getByLabelText(en.fields.act), 'transfer');
+  expect(within(panel).queryByLabelText(en.fields.opensAfter)).toBeNull();
 });
 
 it('typing in one field is a single undo step', async () => {

@@ -17,7 +17,7 @@ import { applyMode, withMode } from './plain.ts';
 import { AS_SHIPPED, isAsShipped } from './presets.ts';
 import { checkRunReferences } from './references.ts';
 import { parseChosen } from './schema.ts';
-import { STRATEGY, settingsOfStrategy } from './strategies.ts';
+import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from './strategies.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
 /**
@@ -71,6 +71,7 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
     const problem = path === AS_SHIPPED ? notYesOrNo(value) : assign(draft, path, value);
     if (problem) return problem;
   }
+  dropStrandedMoves(base.value, draft);
   return parseChosen(draft);
 }
 

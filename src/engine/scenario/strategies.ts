@@ -2,8 +2,8 @@
 import type { ValidationFailure } from '../validation/checks.ts';
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
-import { assign } from './assign.ts';
-import type { Run, Scenario, Setting } from './types.ts';
+import { assign, valueAt } from './assign.ts';
+import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
 
 /** Path of the run setting that selects a strategy. Not a scenario field. */
 export const STRATEGY = 'strategy';
@@ -28,6 +28,19 @@ export function settingsOfStrategy(
         id,
         choices: Object.keys(strategies).join(', '),
       });
+}
+
+/** A move names a host of its client's service. It lapses if settings give the client a service without that host. */
+export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
+  const isStranded = (entry: TimelineEntry): boolean => {
+    if (entry.kind !== 'move') return false;
+    const [was, is] = [before, draft].map((one) => valueAt(one, `clients.${entry.client}.service`));
+    const hosts = valueAt(draft, `services.${String(is)}.hosts`);
+    return was !== is && Array.isArray(hosts) && !hosts.includes(entry.host);
+  };
+  // The draft has not been validated yet.
+  if (Array.isArray(draft.timeline))
+    draft.timeline = draft.timeline.filter((one) => !isStranded(one));
 }
 
 function withoutStrategies(scenario: Scenario): Scenario {
@@ -59,6 +72,7 @@ export function checkStrategies(
         const refusal = assign(draft, path, value);
         if (refusal) return { ...refusal.problem, in: 'path' };
       }
+      dropStrandedMoves(scenario, draft);
       const result = validate(draft);
       if (result.ok) return null;
       return { ...result.problem, in: result.problem.kind === 'unknown-field' ? 'path' : 'value' };

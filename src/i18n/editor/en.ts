@@ -223,6 +223,7 @@ export const en = {
     from: 'From',
     to: 'To',
     offset: 'Clock skew, in ms',
+    opensAfter: 'Time until it serves, in s',
     stormFor: 'Duration, in s',
     tells: 'Answer to its next read (empty: refuse)',
     path: 'Which setting',

@@ -221,6 +221,7 @@ export const hiLatn: EditorMessages = {
     from: 'Kisse',
     to: 'Kisko',
     offset: 'Clock skew, ms mein',
+    opensAfter: 'Kitni der baad jawab dena shuru kare, s mein',
     stormFor: 'Kitni der, s mein',
     tells: 'Agle read ka jawab (khaali: mana karna)',
     path: 'Kaun si setting',

@@ -217,6 +217,7 @@ export const hi: EditorMessages = {
     from: 'किससे',
     to: 'किसको',
     offset: 'Clock skew, ms में',
+    opensAfter: 'कितनी देर बाद जवाब देना शुरू करे, s में',
     stormFor: 'कितनी देर, s में',
     tells: 'अगले read का जवाब (ख़ाली: मना करना)',
     path: 'कौन-सी सेटिंग',

@@ -361,6 +361,9 @@ function NewLeader({
         chosen={voters}
         onChoose={(hosts) => set(path, hosts.length > 0 ? { ...rest, hosts: [...hosts] } : rest)}
       />
+      {act.kind === 'takeover' && (
+        <NumberField optional path={`${path}.delay`} label={text.fields.opensAfter} unit="s" />
+      )}
     </>
   );
 }
