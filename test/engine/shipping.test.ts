@@ -26,6 +26,24 @@ const transfer = (at: number, host: string, more = {}) => ({
 });
 const ASYNC = { members: ['a'], shipEvery: { a: S, b: S } };
 
+/** One client at `a` and one at `b`, named so, that ask only when the timeline says. */
+const QUIET = {
+  clients: sites({}, [])
+    .clients.slice(0, 2)
+    .map(({ site, host, service, access, deadline }) => {
+      return { id: host, site, host, service, access, deadline, key: 'x' };
+    }),
+};
+const asks = (at: number, client: string, change?: 'pay') => ({
+  kind: 'invoke',
+  at,
+  client,
+  act: change
+    ? { kind: 'change', key: 'x', change: { kind: change, amount: 1 } }
+    : { kind: 'check', key: 'x' },
+});
+const outcomes = ({ history }: Simulation) => history.map(({ outcome, why }) => why ?? outcome);
+
 function played(raft: object, timeline: object[], until = 12 * S, more = {}): Simulation {
   const simulation = createSimulation(runOf({ ...sites(raft, timeline), ...more }));
   simulation.runUntil(until);
@@ -114,6 +132,26 @@ describe('a takeover', () => {
     expect(simulation.measures().agree).toBe(true);
   });
 
+  test('by the leader answers the reads that waited for the follower', () => {
+    const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
+    const timeline = [cut(3 * S), asks(3010 * MS, 'a'), takeover(3040 * MS, 'a')];
+    expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
+  });
+
+  test('by the leader serves the requests that it held for a transfer', () => {
+    const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
+    // The target answers the leader's check at 3,028 ms, and is cut off before it has the payment.
+    const timeline = [
+      transfer(3 * S, 'b'),
+      asks(3025 * MS, 'a', 'pay'),
+      cut(3035 * MS),
+      asks(3050 * MS, 'b', 'pay'),
+      takeover(3100 * MS, 'a'),
+    ];
+    const clients = QUIET.clients.map((client) => ({ ...client, site: 'a', host: 'a' }));
+    expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
+  });
+
   test('keeps its lost writes after a switch of mode', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
@@ -168,11 +206,19 @@ describe('the measures of a failover', () => {
     const simulation = played(ASYNC, timeline);
     // The last shipment left at 3 s, and service resumed at 6 s.
     expect(value(simulation, 'recoveryPoint')! / 1000).toBeCloseTo(0.5, 0.7);
-    expect(value(simulation, 'longestOutage')! / 1000).toBeCloseTo(2.5, 0.7);
+    const atB = simulation.history.filter(({ replica, op }) => replica === 1 && op.f !== 'read');
+    const failed = atB.find(({ outcome }) => outcome !== 'ok')!;
+    const served = atB.find((one) => one.outcome === 'ok' && one.invokedAt > failed.invokedAt)!;
+    expect(served.finishedAt / S).toBeCloseTo(6, 0.7);
+    expect(value(simulation, 'longestOutage', { site: 'b', operation: 'write' })).toBe(
+      (served.finishedAt - failed.invokedAt) / MS,
+    );
+    // The crashed site's own clients go unanswered until they stop asking at 11 s.
+    expect(value(simulation, 'longestOutage')).toBeGreaterThan(7500);
     expect(value(simulation, 'splitBrainTime', { service: 'main' })).toBe(0);
     const calm = played(ASYNC, []);
     expect(value(calm, 'recoveryPoint')).toBe(0);
-    expect(value(calm, 'longestOutage')).toBeLessThan(40);
+    expect(value(calm, 'longestOutage')).toBe(0);
   });
 
   test('give the time with two primaries, as sampling the replicas does', () => {
@@ -274,6 +320,50 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
     expect(local({}, { clients }).measures().verdict).toBe('ok');
   });
+});
+
+describe('a session', () => {
+  const raft = { ...ASYNC, reads: 'local', session: true };
+
+  test('is not answered by a primary that its client knows to be replaced', () => {
+    const timeline = [
+      cut(3 * S),
+      takeover(4 * S, 'b'),
+      asks(5 * S, 'b', 'pay'),
+      { kind: 'move', at: 6 * S, client: 'b', host: 'a' },
+      asks(7 * S, 'b'),
+    ];
+    expect(outcomes(played(raft, timeline, 8 * S, QUIET))).toEqual(['ok', 'too-old']);
+  });
+
+  test('starts afresh with the new log after a switch of protocol', () => {
+    const timeline = [
+      takeover(2 * S, 'a'),
+      asks(3 * S, 'a', 'pay'),
+      { kind: 'switch', at: 4 * S, service: 'main', mode: 'ap' },
+      { kind: 'switch', at: 5 * S, service: 'main', mode: 'cp' },
+      asks(8 * S, 'a'),
+    ];
+    const simulation = played({ ...raft, whenStale: 'refuse' }, timeline, 9 * S, QUIET);
+    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+  });
+});
+
+test('a move lapses under a strategy that gives its client a service without that host', () => {
+  const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
+  const run = runOf({
+    ...scenario,
+    services: { ...scenario.services, other: { mode: 'cp', hosts: ['a'], initial: { x: 1 } } },
+    strategies: {
+      same: [{ path: 'clients.client-0.service', value: 'main' }],
+      other: [{ path: 'clients.client-0.service', value: 'other' }],
+    },
+  });
+  const timelineUnder = (strategy: string) =>
+    createSimulation({ ...run, settings: [{ path: 'strategy', value: strategy }] }).scenario
+      .timeline;
+  expect(timelineUnder('same')).toHaveLength(1);
+  expect(timelineUnder('other')).toEqual([]);
 });
 
 test('a client that follows another reads its writes at a learner, with a session and not without', () => {

@@ -2,6 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
+import { longestOutageOf } from '../measure/outages.ts';
 import type { Micros, OperationId } from '../model.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { resolveScenario } from '../scenario/settings.ts';
@@ -86,24 +87,6 @@ export interface Incident {
 }
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
-
-/** The longest time in which every read, or every write, that a site sent to one replica failed. */
-function longestOutageOf(
-  records: readonly OperationRecord[],
-  isFailed = (one: OperationRecord): boolean => !isServed(one),
-): Micros {
-  const since = new Map<string, Micros>();
-  let longest = 0;
-  for (const one of records) {
-    const stream = `${one.place} ${one.service} ${one.replica} ${one.op.f === 'read'}`;
-    if (!isFailed(one)) since.delete(stream);
-    else {
-      since.set(stream, since.get(stream) ?? one.invokedAt);
-      longest = Math.max(longest, one.finishedAt - since.get(stream)!);
-    }
-  }
-  return longest;
-}
 
 function eventsOf(
   watch: Watch,
@@ -198,7 +181,7 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     requests: records.length,
     unanswered: records.filter((one) => !isServed(one)).map(({ id }) => id),
     inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).map(({ id }) => id),
-    longestOutage: longestOutageOf(records),
+    longestOutage: longestOutageOf(records).length,
   });
   const { longestOutage, requests, ...all } = impactOn(finished);
   const [unanswered, inconsistent] = [all.unanswered.length, all.inconsistent.length];
@@ -257,7 +240,7 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     longestAvoidableOutage: longestOutageOf(
       finished,
       (one) => !isServed(one) && !outOfReach.has(one.id),
-    ),
+    ).length,
     p99: latencies.length > 0 ? greatest(latencies) : null,
   };
 }

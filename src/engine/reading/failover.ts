@@ -1,5 +1,5 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
-import { isServed } from '../measure/availability.ts';
+import { longestOutageOf } from '../measure/outages.ts';
 import { lagOf } from '../measure/replication.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
@@ -16,18 +16,10 @@ export const FAILOVER_MEASURES = {
   },
 
   longestOutage(run: Simulation, filter: Filter): Result {
-    const ends = selectOperations(run, filter)
-      .map((one) => ({ one, at: one.outcome === null ? run.now : one.finishedAt }))
-      .sort((a, b) => a.at - b.at);
-    let [answeredAt, since, from] = [0, Infinity, 0];
-    let longest = { time: 0, from: 0, to: 0 };
-    for (const [index, { one, at }] of ends.entries()) {
-      since = Math.min(since, Math.max(answeredAt, one.invokedAt));
-      if (at - since > longest.time) longest = { time: at - since, from, to: index + 1 };
-      if (isServed(one)) [answeredAt, since, from] = [at, Infinity, index + 1];
-    }
-    const operations = ends.slice(longest.from, longest.to).map(({ one }) => one.id);
-    return { value: ends.length === 0 ? null : longest.time / 1000, operations };
+    const requests = selectOperations(run, filter);
+    const { length, unanswered } = longestOutageOf(requests);
+    const value = requests.length === 0 ? null : length / 1000;
+    return { value, operations: unanswered.map(({ id }) => id) };
   },
 
   splitBrainTime(run: Simulation, { service }: Parameters['splitBrainTime']): Result {

@@ -61,10 +61,11 @@ export const READINGS = {
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
   // Mumbai's customers are not redirected, so the second site's own customers show when it serves.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
+  'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
   lag: { measure: 'replicationLag', service: SERVICE, unit: 'ms' },
   unanswered: { measure: 'unanswered', unit: 'count' },
-  outage: { measure: 'longestOutage', unit: 'ms' },
+  slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
   median: { measure: 'latency', percentile: 50, site: 'mumbai', to: 'crash', unit: 'ms' },
   'second-confirmed': { measure: 'ok', ...hyderabad, from: 'partition', to: 'heal', unit: 'count' },
   'last-availability': { measure: 'availability', last: seconds(8), unit: 'share' },
@@ -108,11 +109,16 @@ export const CLAIMS: Claim[] = [
     ['lost', [650, 700]],
     ['second-confirmed', [400, 450]],
     ['split-brain', [16_800, 17_500]],
+    AUTOMATIC,
   ),
+  // Mumbai answers throughout a split brain. Under Raft it answers nobody from the cut until the end, at 20 s.
+  ...about('partition', 'async', 34, ['rto-mumbai', 0]),
+  ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
   // Without Hyderabad, Mumbai acknowledges nothing and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
-  // Payments wait only while the leadership travels to the other site, and its first answer back.
-  ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['outage', [40, 100]]),
+  ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
+  // A forwarded payment takes 40 ms. At worst it is sent back (28 ms), and waits for a change of voters (4 x 33 ms).
+  ...about('drill', 'async', 22, ['slowest', [40, 200]]),
   // The old machine handles 20 inputs a second.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
   ...about('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),

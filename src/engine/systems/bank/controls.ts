@@ -20,7 +20,7 @@ export const CONTROLS: Controls = {
   scoreboard: [
     mustBeZero('lost', 'lag'),
     { reading: 'rpo' },
-    { reading: 'rto', related: ['unanswered'] },
+    { reading: 'rto', related: ['rto-mumbai', 'unanswered'] },
     mustBeZero('split-brain'),
   ],
   grid: {

@@ -28,12 +28,14 @@ export const text = {
   'try.drill.see': 'Replication is asynchronous, but this time Mumbai is there to hand over.',
   'try.drill.1': 'Mumbai has shipped the rest of its log. Hyderabad is the primary.',
   'try.drill.2': 'And back to Mumbai, in the same way.',
-  'end.lost': 'RPO {rpo}: {lost|confirmed payment is|confirmed payments are} gone. RTO {rto}.',
+  'end.lost':
+    'RPO {rpo}: {lost|confirmed payment is|confirmed payments are} gone. RTO in Hyderabad: {rto}.',
   'end.split-brain':
     'Two primaries for {split-brain}: {lost|confirmed payment is|confirmed payments are} gone.',
   'end.paid-twice':
     '{joint-paid} paid out of ₹600. Two primaries for {split-brain}, and {lost|payment|payments} lost.',
-  'end.nothing-lost': 'RPO 0: no confirmed payment is lost. RTO {rto}.',
+  'end.nothing-lost':
+    'RPO 0: no confirmed payment is lost. RTO in Hyderabad: {rto}. Outage in Mumbai: {rto-mumbai}.',
   'end.drill': 'Nothing lost, and nobody refused. A drill does not show the RPO of a crash.',
   'end.calm': 'No payment was lost or refused.',
   'said.1': '“The RBI demands CP for all financial operations.”',
@@ -44,7 +46,7 @@ export const text = {
     'Only if the primary stops whenever its follower is silent. Semi-sync goes on alone, and loses those payments if the other site then takes over. Lost in this run: {lost}.',
   'said.3': '“A third site is a spare for disasters.”',
   'measured.3':
-    'It is worth more as a vote: with a majority, failover takes about a second and cannot cause a split brain. In this run: an RTO of {rto}, and two primaries for {split-brain}.',
+    'It is worth more as a vote: with a majority, failover takes about a second and cannot cause a split brain. In this run: an RTO of {rto} in Hyderabad, and two primaries for {split-brain}.',
   choices: 'When is a payment confirmed?',
   'choice.async': 'Async',
   'choice.async.gloss': 'one site has it',
@@ -68,14 +70,15 @@ export const text = {
     'Confirmed to a customer, and missing at the site that took over. The bank has to reconcile them.',
   'reading.rpo': 'RPO: data lost',
   'reading.rpo.gloss': 'The recovery point as measured: from the first lost payment to the last.',
-  'reading.rto': 'RTO: downtime',
+  'reading.rto': 'RTO in Hyderabad',
   'reading.rto.gloss':
-    'The recovery time as measured: the longest time in which no customer in Hyderabad was answered. Those in Mumbai wait for their own site.',
+    'The recovery time as measured: the longest time in which most payments in Hyderabad went unanswered. Mumbai’s customers wait for their own site, so their outage is measured apart.',
+  'reading.rto-mumbai': 'Outage in Mumbai',
   'reading.split-brain': 'Split brain',
   'reading.split-brain.gloss': 'For how long two primaries were running.',
   'reading.lag': 'Replication lag now',
   'reading.unanswered': 'Payments not answered',
-  'reading.outage': 'Longest time in which nobody was answered',
+  'reading.slowest': 'Slowest payment',
   'reading.median': 'Median latency in Mumbai before the crash',
   'reading.second-confirmed': 'Payments that Hyderabad confirms in the partition',
   'reading.first-unanswered': 'Payments not answered before the drill',

@@ -28,12 +28,14 @@ export const text = {
   'try.drill.see': 'Replication asynchronous hai, par is baar Mumbai khud kaam saunpta hai.',
   'try.drill.1': 'Mumbai ne bachi hui log entries bhej di. Ab Hyderabad primary hai.',
   'try.drill.2': 'Aur isi tarah Mumbai phir se primary ban gaya.',
-  'end.lost': 'RPO {rpo}: {lost|confirm payment kho gaya|confirm payments kho gaye}. RTO {rto}.',
+  'end.lost':
+    'RPO {rpo}: {lost|confirm payment kho gaya|confirm payments kho gaye}. Hyderabad mein RTO {rto}.',
   'end.split-brain':
     '{split-brain} tak do primary rahe: {lost|confirm payment kho gaya|confirm payments kho gaye}.',
   'end.paid-twice':
     '₹600 mein se {joint-paid} nikle. {split-brain} tak do primary rahe, aur {lost|payment kho gaya|payments kho gaye}.',
-  'end.nothing-lost': 'RPO 0: koi confirm payment nahi khoya. RTO {rto}.',
+  'end.nothing-lost':
+    'RPO 0: koi confirm payment nahi khoya. Hyderabad mein RTO {rto}, Mumbai mein outage {rto-mumbai}.',
   'end.drill': 'Na kuch khoya, na kisi ko mana hua. Par drill se crash ka RPO pata nahi chalta.',
   'end.calm': 'Na koi payment khoya, na kisi ko mana hua.',
   'said.1': '“RBI har financial operation ke liye CP maangta hai.”',
@@ -44,7 +46,7 @@ export const text = {
     'Sirf tab, agar follower ke chup hote hi primary ruk jaaye. Semi-sync akela chalta rehta hai, aur phir doosri site takeover kare, toh us beech ke payments kho jaate hain. Is run mein khoye payments: {lost}.',
   'said.3': '“Teesri site aapda ke liye rakha spare hai.”',
   'measured.3':
-    'Uska vote zyada kaam ka hai: majority ho toh failover kareeb ek second leta hai, aur split brain nahi ho sakta. Is run mein RTO {rto} raha, aur {split-brain} tak do primary rahe.',
+    'Uska vote zyada kaam ka hai: majority ho toh failover kareeb ek second leta hai, aur split brain nahi ho sakta. Is run mein Hyderabad ka RTO {rto} raha, aur {split-brain} tak do primary rahe.',
   choices: 'Payment kab confirm ho?',
   'choice.async': 'Async',
   'choice.async.gloss': 'ek site par ho',
@@ -68,14 +70,15 @@ export const text = {
     'Customer ko confirm hue, par takeover karne wali site par nahi hain. Bank ko inka milaan karna padega.',
   'reading.rpo': 'RPO: khoya data',
   'reading.rpo.gloss': 'Naapa hua recovery point: pehle khoye payment se aakhri tak ka time.',
-  'reading.rto': 'RTO: downtime',
+  'reading.rto': 'Hyderabad mein RTO',
   'reading.rto.gloss':
-    'Naapa hua recovery time: sabse lamba time jismein Hyderabad ke kisi customer ko jawab nahi mila. Mumbai wale apni hi site ka intezaar karte hain.',
+    'Naapa hua recovery time: sabse lamba time jab Hyderabad mein zyadatar payments ka jawab nahi aaya. Mumbai ke customers apni hi site ka intezaar karte hain, isliye unka outage alag naapa jaata hai.',
+  'reading.rto-mumbai': 'Mumbai mein outage',
   'reading.split-brain': 'Split brain',
   'reading.split-brain.gloss': 'Kitni der do primary ek saath chale.',
   'reading.lag': 'Abhi ka replication lag',
   'reading.unanswered': 'Payments jinka jawab nahi mila',
-  'reading.outage': 'Sabse lamba time jab kisi ko jawab nahi mila',
+  'reading.slowest': 'Sabse dheema payment',
   'reading.median': 'Crash se pehle Mumbai mein median latency',
   'reading.second-confirmed': 'Partition mein Hyderabad ke confirm kiye payments',
   'reading.first-unanswered': 'Drill se pehle ke payments jinka jawab nahi mila',

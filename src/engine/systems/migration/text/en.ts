@@ -58,7 +58,7 @@ export const text = {
   'reading.lost.gloss':
     'Confirmed to a customer, and missing in the database that serves. Under dual writes: missing in the new one, so a cut-over would lose it.',
   'reading.unanswered': 'Not answered',
-  'reading.outage': 'Longest time in which nobody was answered',
+  'reading.outage': 'Longest outage',
   'reading.median': 'Payment p50',
   'reading.median.gloss':
     'Of the last 3 s. A majority of three cities is slower than one building.',

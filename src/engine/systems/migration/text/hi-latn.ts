@@ -60,7 +60,7 @@ export const text = {
   'reading.lost.gloss':
     'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota toh kho jaate.',
   'reading.unanswered': 'Jawab nahi mila',
-  'reading.outage': 'Sabse lamba time jab kisi ko jawab nahi mila',
+  'reading.outage': 'Sabse lamba outage',
   'reading.median': 'Payment p50',
   'reading.median.gloss':
     'Pichhle 3 s ka. Teen shehron ki majority ek building se dheemi hoti hai.',

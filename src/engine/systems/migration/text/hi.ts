@@ -58,7 +58,7 @@ export const text = {
   'reading.lost.gloss':
     'ग्राहक को कन्फ़र्म हुए, पर जवाब देने वाले डेटाबेस में नहीं हैं। Dual writes में: नए डेटाबेस में नहीं हैं, इसलिए cut-over होता तो खो जाते।',
   'reading.unanswered': 'जवाब नहीं मिला',
-  'reading.outage': 'सबसे लंबा समय जब किसी को जवाब नहीं मिला',
+  'reading.outage': 'सबसे लंबा outage',
   'reading.median': 'पेमेंट p50',
   'reading.median.gloss': 'पिछले 3 s का। तीन शहरों की majority एक इमारत से धीमी होती है।',
   'reading.median-before': 'Migration से पहले पेमेंट p50',
