@@ -39,7 +39,7 @@ test.each([
   ['runs to the last failure if nothing is answered again', `..${'t'.repeat(30)}oo`, 3900],
   ['goes on while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
   ['does not add up failures among mostly answered requests', 't....'.repeat(9), 110],
-  ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 2010],
+  ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
 ])('the recovery time %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);
 });

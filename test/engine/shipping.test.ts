@@ -206,15 +206,16 @@ describe('the measures of a failover', () => {
     const simulation = played(ASYNC, timeline);
     // The last shipment left at 3 s, and service resumed at 6 s.
     expect(value(simulation, 'recoveryPoint')! / 1000).toBeCloseTo(0.5, 0.7);
-    const atB = simulation.history.filter(({ replica, op }) => replica === 1 && op.f !== 'read');
-    const failed = atB.find(({ outcome }) => outcome !== 'ok')!;
-    const served = atB.find((one) => one.outcome === 'ok' && one.invokedAt > failed.invokedAt)!;
-    expect(served.finishedAt / S).toBeCloseTo(6, 0.7);
+    const failed = simulation.history.filter(
+      ({ replica, op, outcome }) => replica === 1 && op.f !== 'read' && outcome !== 'ok',
+    );
+    const [from, to] = [failed[0]!.invokedAt, failed.at(-1)!.finishedAt];
+    expect([from, to].map((at) => Math.round((2 * at) / S) / 2)).toEqual([3.5, 6]);
     expect(value(simulation, 'longestOutage', { site: 'b', operation: 'write' })).toBe(
-      (served.finishedAt - failed.invokedAt) / MS,
+      (to - from) / MS,
     );
     // The crashed site's own clients go unanswered until they stop asking at 11 s.
-    expect(value(simulation, 'longestOutage')).toBeGreaterThan(7500);
+    expect(value(simulation, 'longestOutage')).toBeGreaterThan(7000);
     expect(value(simulation, 'splitBrainTime', { service: 'main' })).toBe(0);
     const calm = played(ASYNC, []);
     expect(value(calm, 'recoveryPoint')).toBe(0);

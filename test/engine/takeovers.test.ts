@@ -114,7 +114,7 @@ describe('a takeover of a service that a flow calls', () => {
   }
 
   test.each([100_000, 4])(
-    'loses the payments whose debit is missing from the final books, with a snapshot every %i entries',
+    'loses the payments whose debit is missing from the final books, with a snapshot every %i entries @prove',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);

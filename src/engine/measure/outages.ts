@@ -20,8 +20,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
   const close = (recovered?: OperationRecord): void => {
     if (unanswered.length === 0) return;
     const last = unanswered.reduce((at, { finishedAt }) => Math.max(at, finishedAt), 0);
-    const isPrompt = recovered && recovered.invokedAt < last + RECOVERY_WINDOW;
-    const end = isPrompt ? recovered.finishedAt : last;
+    const end = recovered && recovered.invokedAt <= last ? recovered.finishedAt : last;
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
