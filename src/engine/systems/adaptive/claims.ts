@@ -107,6 +107,7 @@ const on = (strategy: string | null, variant?: string, at?: number) => {
 const AFTER_STORM = FAULT + HALF_MINUTE;
 
 export const CLAIMS = [
+  // These two ranges, and that of `storm-quorum`, are taken from runs. README.md says why they cannot be derived.
   on('quorum', 'peak', HALF_MINUTE)('peak-answered', 'answered', [0.5, 0.8]),
   on('quorum', 'peak', HALF_MINUTE)('peak-mumbai', 'mumbai-answered', [0.3, 0.62]),
   on('quorum', 'peak', HALF_MINUTE)('peak-stale', 'stale', 0),
@@ -116,11 +117,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  on('by-load')('load-stale', 'fewer-stale', [1, 500]),
+  // ONE has 100 to 200 stale reads among the evening's 6,000. The policy keeps half of the shoppers at QUORUM.
+  on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
+  // In 30 s a replica can change once at each evaluation, or with `hold` once in 10 s and once more.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),

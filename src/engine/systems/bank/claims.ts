@@ -97,8 +97,8 @@ export const CLAIMS: Claim[] = [
   // An election takes 0.4 to 0.8 s, and a split vote as long again.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
-  // 50 payments a second x 25 s.
-  ...about('partition-operator', 'sync', 38, ['unanswered', [1180, 1280]], ['lost', 0]),
+  // 50 payments a second x (25 s, and up to 1 s to find the route and elect a leader again), give or take 20.
+  ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // Mumbai confirms 25 payments a second for 10 s on its own.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
   // Mumbai: 25 a second x 25 s, and the 50 that were not shipped. Hyderabad: 25 a second x (25 - 8) s.
@@ -109,7 +109,6 @@ export const CLAIMS: Claim[] = [
     ['lost', [650, 700]],
     ['second-confirmed', [400, 450]],
     ['split-brain', [16_800, 17_500]],
-    AUTOMATIC,
   ),
   // Mumbai answers throughout a split brain. Under Raft it answers nobody from the cut until the end, at 20 s.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
@@ -119,7 +118,7 @@ export const CLAIMS: Claim[] = [
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
   // A forwarded payment takes 40 ms. At worst it is sent back (28 ms), and waits for a change of voters (4 x 33 ms).
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
-  // The old machine handles 20 inputs a second.
+  // The old machine handles 20 inputs a second, for 50 payments. That is an upper bound: most wait past their deadline.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
   ...about('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),
 ];

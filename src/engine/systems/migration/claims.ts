@@ -106,10 +106,11 @@ export const CLAIMS: Claim[] = [
     'moved',
     ['median-before', [8, 12]],
     ['median', [55, 95]],
-    // The cut-over takes about 0.1 s.
+    // 60 requests a second for the 0.1 s of the cut-over: 6, give or take twice its square root.
     ['held', [1, 12]],
   ),
-  ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [0, 400]]),
+  // At least an ordinary payment after the move; at most one that was also held for the 0.3 s of `gather`.
+  ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
   // The backlog is shipped with the next batch, and then the lag is at most one interval again.
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
   ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),

@@ -128,5 +128,6 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  routesStay('agreed', [0, 21_000]),
+  // The repair is at 90 s. The next far batch leaves at 100 s, and is up to 45 ms on its way, or three times that.
+  routesStay('agreed', [10_000, 10_200]),
 ];
