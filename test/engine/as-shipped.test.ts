@@ -68,9 +68,8 @@ describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode)
     );
   });
 
-  it('changes the configuration of every built-in scenario but ledgers when true, and of none when false', () => {
-    // The service of ledgers keeps its own mode, longest-chain, which has no upstream defaults.
-    for (const { name: scenario } of BUILT_IN.filter(({ name }) => name !== 'ledgers')) {
+  it('changes the configuration of every built-in scenario when true, and of none when false', () => {
+    for (const { name: scenario } of BUILT_IN) {
       expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
       expect(configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] })).toEqual(
         configOf({ scenario, mode }),

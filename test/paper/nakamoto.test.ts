@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { composeSimulation, createSimulation, scenarioProblems } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
+import { MEMPOOL_MAX } from '../../src/engine/protocol/state-machine/blocks.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import { LEDGERS } from '../../src/engine/systems/ledgers/index.ts';
 import { runOf as ledgersRun } from '../../src/engine/systems/runs.ts';
@@ -160,6 +161,25 @@ describe('after a partition', () => {
     expect(lostIn(run)).toEqual([run.hands[0]!.id]);
   });
 
+  test.each([
+    ['does not bring back a payment that was dropped, though a deposit covers it', 400, 110, 700],
+    ['keeps a discarded payment that still fits', 100, 101.1, 600],
+  ])('a restart %s', (_, amount, crashesAt, balance) => {
+    const change = { kind: 'add', amount: 500 } as const;
+    const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
+    const at = Math.round(crashesAt * SECOND);
+    run.runUntil(at - 1);
+    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    run.replay({ kind: 'crash', at, host: 'small' });
+    run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
+    const act = { kind: 'change', key: 'wallet', change } as const;
+    run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
+    run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
+    run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
+    run.runUntil(200 * SECOND);
+    expect(run.held(1, 'wallet')?.data).toBe(balance);
+  });
+
   test('a stale read is blamed on the partition', () => {
     const run = apart(pay(SECOND, 'large', 300), check(50 * SECOND, 'small'));
     run.runUntil(60 * SECOND);
@@ -224,4 +244,55 @@ test('mining power of an unknown host, and data other than wallets, are refused 
   const counters = twoMiners({}, [], 0);
   counters.services['main']!.keys = { wallet: { kind: 'counter', join: 'merge' } };
   expect(scenarioProblems(counters)).toMatchObject([{ parameters: { how: 'wallets-only' } }]);
+});
+
+test('a miner whose mempool is full refuses further payments @prove', () => {
+  const scenario = twoMiners({ blockInterval: 3600 * SECOND }, [], 1_000_000);
+  const gap = ms(20);
+  const workload = {
+    kind: 'open-loop',
+    gapMin: gap,
+    gapMax: gap,
+    start: 0,
+    readShare: 0,
+    payMin: 1,
+    payMax: 1,
+  } as const;
+  scenario.clients = scenario.clients.map((client) => ({
+    ...client,
+    deadline: gap - 1,
+    workload: { ...workload, keys: ['wallet'] },
+  }));
+  const run = simulated(runOf({ scenario }), 12 * SECOND);
+  expect(run.history.findLast(({ outcome }) => outcome)).toMatchObject({
+    outcome: 'failed',
+    why: 'overload',
+  });
+  expect(
+    run.replicas.map(({ state }) => (state as { mempool: Map<number, unknown> }).mempool.size),
+  ).toEqual([MEMPOOL_MAX, MEMPOOL_MAX]);
+});
+
+test('a scenario with too many blocks or votes is refused by the field that causes them @prove', () => {
+  const problems = (scenario: Scenario) =>
+    scenarioProblems(scenario).map(({ kind, path }) => `${kind} ${path}`);
+  expect(problems(twoMiners({ blockInterval: ms(1) }))).toEqual([
+    expect.stringContaining('nakamoto.blockInterval'),
+  ]);
+  const { scenario } = LEDGERS;
+  const busy = (mode: 'cp' | 'bft', gap: number, heartbeat = SECOND): Scenario => ({
+    ...scenario,
+    strategies: {},
+    services: { main: { ...scenario.services['main']!, mode, tendermint: { heartbeat } } },
+    clients: scenario.clients.map((client) =>
+      client.workload ? { ...client, workload: { ...client.workload, gapMin: gap } } : client,
+    ),
+  });
+  expect(problems(busy('cp', ms(50)))).toEqual([]);
+  expect(problems(busy('bft', ms(50)))).toEqual([
+    expect.stringMatching(/^too-busy clients.\d+.workload.gapMin/),
+  ]);
+  expect(problems(busy('bft', SECOND, ms(1)))).toEqual([
+    'too-busy services.main.tendermint.heartbeat',
+  ]);
 });

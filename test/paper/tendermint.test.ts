@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { operationId } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import type { LedgerBlock } from '../../src/engine/protocol/blocks.ts';
-import { quorumAmong, toleratedOf } from '../../src/engine/protocol/tendermint/state.ts';
+import { MEMPOOL_MAX } from '../../src/engine/protocol/state-machine/blocks.ts';
+import { quorumAmong, sealed, toleratedOf } from '../../src/engine/protocol/tendermint/state.ts';
 import { tendermintProtocol as protocol } from '../../src/engine/protocol/tendermint/tendermint.ts';
 
 const payment = (client: number) =>
@@ -12,18 +13,17 @@ const payment = (client: number) =>
     client,
     op: { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 100 } },
   }) as const;
-const block = (id: number, more: Partial<LedgerBlock> = {}): LedgerBlock => ({
-  id,
-  parent: 0,
-  height: 1,
-  by: 0,
-  requests: [payment(id)],
-  ...more,
-});
+const block = (id: number, more: Partial<LedgerBlock> = {}): LedgerBlock =>
+  sealed({ parent: 0, height: 1, by: 0, requests: [payment(id)], ...more });
 const [A, B] = [block(1), block(2)];
+const NAMES = new Map<unknown, string>([
+  [A.id, '1'],
+  [B.id, '2'],
+  [null, 'nil'],
+]);
 
 /** At height 1, replica r proposes in round r. Messages to itself arrive at once. */
-function replica(self = 3, byzantine: number[] = []) {
+function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
     wallets: createRegisters({ wallet: 500 }),
@@ -31,13 +31,15 @@ function replica(self = 3, byzantine: number[] = []) {
     timeoutDelta: 100,
     heartbeat: 1000,
     byzantine,
+    equivocation: seed === undefined ? ('split' as const) : ('random' as const),
+    seed: seed ?? 0,
   };
   const journal: never[] = [];
   const sent: { to: number; message: Record<string, unknown> }[] = [];
   const timers = new Map<string, number>();
   const replies: unknown[] = [];
   let state = protocol.boot(self, config, journal);
-  const step = (input: object): void => {
+  const step = (input: object, losesOwn = false): void => {
     const own: object[] = [];
     const out = {
       send: (to: number, message: never) =>
@@ -49,7 +51,7 @@ function replica(self = 3, byzantine: number[] = []) {
       note: () => {},
     };
     protocol.step(state, { now: 0, ...input } as never, config, out as never);
-    for (const message of own) step({ kind: 'deliver', from: self, message });
+    if (!losesOwn) for (const message of own) step({ kind: 'deliver', from: self, message });
   };
   const hear = (message: { by: number } & Record<string, unknown>) =>
     step({ kind: 'deliver', from: message.by, message: { height: 1, ...message } });
@@ -80,7 +82,7 @@ function replica(self = 3, byzantine: number[] = []) {
         .filter(({ to, message }) => to === (self + 1) % 4 && 'value' in message)
         .map(
           ({ message: { kind, round, value } }) =>
-            `${String(kind)} ${String(round)} ${(value as number | null) ?? 'nil'}`,
+            `${String(kind)} ${String(round)} ${NAMES.get(value) ?? 'other'}`,
         ),
     /** Locks A in round 0, which then ends without a decision. */
     lockA() {
@@ -248,4 +250,99 @@ test('a Byzantine replica proposes two blocks, and sends each replica that oneâ€
     { to: 1, message: { by: 0, value: A.id } },
     { to: 2, message: { by: 0, value: B.id } },
   ]);
+});
+
+test.each([
+  ['lists a payment twice', block(1, { requests: [payment(1), payment(1)] })],
+  ['names another height', block(1, { height: 2 })],
+  ['has another parent', block(1, { parent: 5 })],
+])('23, 49: a block that %s gets a prevote for nil, and is never decided', (_, invalid) => {
+  const one = replica();
+  one.proposal(0, invalid);
+  one.votes('precommit', 0, invalid, [0, 1, 2]);
+  expect([one.cast(), one.state().block.height]).toEqual([['prevote 0 nil'], 0]);
+});
+
+test('49: a block that bears the id of another is not decided in its place', () => {
+  const one = replica();
+  one.proposal(0, { ...B, id: A.id });
+  one.proposal(0, A);
+  one.votes('precommit', 0, A, [0, 1, 2]);
+  expect(one.state().block).toBe(A);
+});
+
+test('a proposer whose full queue drops its own proposal takes it up at the next heartbeat', () => {
+  const one = replica(0);
+  one.step({ kind: 'invoke', request: payment(1) }, true);
+  expect(one.cast()).toEqual([]);
+  one.step({ kind: 'timeout', timer: 'gossip' });
+  expect([one.cast(), one.state().pending]).toEqual([['prevote 0 1'], []]);
+});
+
+test('42: prevotes that come after their round make the block valid, so the next proposal opens the locks', () => {
+  const one = replica(2);
+  one.votes('prevote', 1, null, [0, 1]);
+  one.proposal(0, A);
+  one.votes('prevote', 0, A, [0, 1, 3]);
+  one.votes('prevote', 2, null, [0, 1]);
+  expect(one.sent.find(({ message }) => message['kind'] === 'proposal')?.message).toMatchObject({
+    round: 2,
+    block: A,
+    validRound: 0,
+  });
+});
+
+test('one commit message decides all its blocks, also if the proof of one had come early', () => {
+  const one = replica();
+  const chain = [A];
+  for (const height of [2, 3, 4]) chain.push(block(height, { height, parent: chain.at(-1)!.id }));
+  const proofs = chain.map((each) => {
+    const { height, id: value } = each;
+    return [
+      { kind: 'proposal', by: height - 1, height, round: 0, block: each, validRound: -1 },
+      ...[0, 1, 2].map((by) => ({ kind: 'precommit', by, height, round: 0, value, serves: 0 })),
+    ];
+  });
+  for (const message of [...proofs[1]!, { kind: 'commit', log: proofs.flat() }])
+    one.step({ kind: 'deliver', from: 0, message });
+  expect(one.state().block).toBe(chain.at(-1));
+});
+
+test('the log does not grow with failed rounds, and keeps the prevotes for the valid block', () => {
+  const one = replica().lockA();
+  const sizes = Array.from({ length: 40 }, (_, index) => {
+    for (const kind of ['prevote', 'precommit']) one.votes(kind, index + 1, null, [0, 1, 2]);
+    one.timeout('precommit');
+    return one.state().log.length;
+  });
+  expect([one.state().round, Math.max(...sizes)]).toEqual([41, Math.max(...sizes.slice(0, 8))]);
+  expect(one.state().log.filter(({ round }) => round === 0).length).toBeGreaterThanOrEqual(4);
+});
+
+test('one sender cannot fill the log with votes of later rounds or of the next height', () => {
+  const one = replica();
+  for (let round = 2; round < 50; round++)
+    for (const height of [1, 2]) one.votes('prevote', round, null, [0], { height });
+  expect(one.state()).toMatchObject({ round: 0, log: [{ round: 49 }], early: [] });
+});
+
+test('a full mempool refuses new requests, and still takes a retry', () => {
+  const one = replica();
+  for (let client = 0; client <= MEMPOOL_MAX; client++)
+    one.step({ kind: 'invoke', request: payment(client) });
+  one.step({ kind: 'invoke', request: payment(0) });
+  one.step({ kind: 'deliver', from: 0, message: { kind: 'transaction', request: payment(5000) } });
+  expect(one.replies).toMatchObject([{ outcome: 'failed', why: 'overload' }]);
+  expect(one.state().mempool.size).toBe(MEMPOOL_MAX);
+});
+
+test('a random Byzantine replica sends other proposals and votes for other seeds, and the same for the same', () => {
+  const sentWith = (seed: number): string => {
+    const one = replica(0, [0], seed);
+    for (const client of [1, 2]) one.step({ kind: 'invoke', request: payment(client) });
+    one.votes('prevote', 0, A, [1, 2]);
+    return JSON.stringify(one.sent);
+  };
+  expect(new Set(Array.from({ length: 20 }, (_, seed) => sentWith(seed))).size).toBeGreaterThan(15);
+  expect(sentWith(7)).toBe(sentWith(7));
 });

@@ -55,7 +55,7 @@ test('random BFT runs are valid, have up to f Byzantine replicas that equivocate
 test('one Byzantine replica more than f makes correct replicas decide different blocks', () => {
   const tooMany = profileOf('bft', {
     places: 4,
-    tendermint: { byzantine: ['place-1', 'place-4'] },
+    tendermint: { byzantine: ['place-1', 'place-4'], equivocation: 'split' },
   });
   const run = drawRun(1, tooMany);
   const broken = new Set<string>();
@@ -80,6 +80,14 @@ test('a replica that forgets its votes in a crash is caught voting twice', () =>
   expect(isFound('bft', 'one-vote-a-step', { weather: { crash: 60 }, pace: SECOND / 2 })).toBe(
     true,
   );
+});
+
+test('most BFT runs draw random equivocation, and some the fixed one', () => {
+  const drawn = seeds(40).map(
+    (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
+  );
+  expect(drawn.filter((each) => each === 'random').length).toBeGreaterThan(20);
+  expect(drawn).toContain('split');
 });
 
 /** Runs `after` on a miner's state at the end of each of its steps. */

@@ -150,6 +150,11 @@ export interface Entering {
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
+export interface ProtocolTraffic {
+  readonly perHeartbeat: number;
+  readonly perRequest: number;
+}
+
 export interface ProtocolRecord<Settings extends object = object>
   extends RunningRecord, ProtocolInfo {
   /** The modes that this protocol implements. The first is its default. */
@@ -163,6 +168,11 @@ export interface ProtocolRecord<Settings extends object = object>
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
+  /**
+   * For the limit on traffic: the most messages that one heartbeat and one request cause among all replicas. Absent if
+   * a heartbeat is one message to each peer, and a request one round trip to each replica.
+   */
+  readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /** Fault-free time, by the replicas' clocks, after which replicas that still differ will never converge. */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /** A replica's configuration with other consistency levels. Absent if the protocol has no levels. */

@@ -204,14 +204,18 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
     traffic += perSecond;
     return traffic > LIMITS.traffic ? refused('too-busy', path, { limit: LIMITS.traffic }) : null;
   };
+  const perRequest = new Map<string, number>();
   for (const service of resolveServices(scenario)) {
     const { id, protocol, hosts } = service;
     const record = protocolNamed(fullEngineParts, protocol);
     const pairs = hosts.length * (hosts.length - 1);
+    const setup = protocolSetup(service, scenario);
+    const own = record.traffic?.(setup);
+    perRequest.set(id, own?.perRequest ?? 2 * hosts.length);
     const problem =
       check(
         `services.${id}.${protocol}.heartbeat`,
-        (pairs * SECOND) / record.heartbeat(protocolSetup(service, scenario)),
+        ((own?.perHeartbeat ?? pairs) * SECOND) / record.heartbeat(setup),
       ) ??
       check(
         `services.${id}.policy`,
@@ -222,15 +226,14 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
   for (const [index, client] of scenario.clients.entries()) {
     const schedule = scheduleOf(scenario, client);
     if (!schedule) continue;
-    const replicas = scenario.services[client.service]!.hosts.length;
     const problem = check(
       `clients.${index}.${client.workload ? 'workload.gapMin' : 'follows'}`,
-      (2 * replicas * SECOND * (schedule.rush?.times ?? 1)) / schedule.gapMin,
+      (perRequest.get(client.service)! * SECOND * (schedule.rush?.times ?? 1)) / schedule.gapMin,
     );
     if (problem) return problem;
   }
   const { crowd } = scenario;
   if (!crowd) return null;
-  const replicas = scenario.services[crowdService(scenario, crowd)]!.hosts.length;
-  return check('crowd.gapMin', (crowd.size * 2 * replicas * SECOND) / crowd.gapMin);
+  const messages = perRequest.get(crowdService(scenario, crowd))!;
+  return check('crowd.gapMin', (crowd.size * messages * SECOND) / crowd.gapMin);
 }

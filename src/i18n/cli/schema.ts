@@ -177,7 +177,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   term: 'Current term; at least that of the last entry.',
   log: 'Terms of the entries from index 1 on, never falling.',
   nakamoto: 'Settings of Nakamoto consensus, for mode longest-chain.',
-  blockInterval: 'The mean time between blocks, of all replicas together; default 2 s.',
+  blockInterval:
+    'The mean time between blocks, of all replicas together; default 2 s, at least 100 ms.',
   confirmations: 'How deep a payment’s block must be, counting itself; default 6.',
   hashPower: 'Relative mining power by host; 1 for a host that is not listed.',
   'services.*.nakamoto.heartbeat': 'How often a replica announces its height; default 1 s.',
@@ -186,6 +187,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   timeoutDelta: 'How much longer each later round waits; default 100 ms.',
   'services.*.tendermint.heartbeat': 'How often a replica resends its messages; default 1 s.',
   byzantine: 'The hosts whose replicas equivocate.',
+  equivocation:
+    'split (default): each replica hears its own vote back. random: drawn for each message.',
   dynamo: 'Settings of Dynamo, for the modes ap and tunable.',
   n: 'N, the replication factor: replicas of each key; default: every host of the service.',
   perRegion: 'Replicas of each key in every region, in place of n.',

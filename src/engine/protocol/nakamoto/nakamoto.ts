@@ -18,7 +18,9 @@ import { LIMITS } from '../../validation/limits.ts';
 import {
   GENESIS,
   HEADER_BYTES,
+  MEMPOOL_FULL,
   REQUEST_BYTES,
+  admit,
   bytesOfBlocks,
   requestIdsIn,
   walletsView,
@@ -55,7 +57,8 @@ export interface NakamotoState {
 interface Types {
   State: NakamotoState;
   Config: NakamotoConfig;
-  Record: { readonly kind: 'block'; readonly block: LedgerBlock };
+  /** The new blocks of one message, so that a restart passes through the same tips as the replica did. */
+  Record: { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] };
   Timer: NakamotoTimer;
   Message: NakamotoMessage;
   Note: NakamotoNote;
@@ -95,9 +98,11 @@ function mine(state: NakamotoState, out: Out<Types>): void {
   broadcast(state, { kind: 'blocks', blocks: [block] }, out);
 }
 
-function store(state: NakamotoState, block: LedgerBlock): void {
-  state.blocks.set(block.id, block);
-  if (block.by === state.self) state.mined++;
+function store(state: NakamotoState, blocks: readonly LedgerBlock[]): void {
+  for (const block of blocks) {
+    state.blocks.set(block.id, block);
+    if (block.by === state.self) state.mined++;
+  }
 }
 
 /**
@@ -142,6 +147,18 @@ function refusalOf(state: NakamotoState, request: Request): Reply | null {
   return reply.outcome === 'ok' ? null : reply;
 }
 
+/** Removes the waiting requests whose money the chain has spent, and returns their refusals. */
+function dropConflicts(state: NakamotoState): Map<OperationId, Reply> {
+  const refusals = new Map<OperationId, Reply>();
+  for (const [id, request] of state.mempool) {
+    const refusal = refusalOf(state, request);
+    if (!refusal) continue;
+    state.mempool.delete(id);
+    refusals.set(id, refusal);
+  }
+  return refusals;
+}
+
 function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Types>): void {
   if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
@@ -155,10 +172,7 @@ function settle(state: NakamotoState, out: Out<Types>): void {
     out.note({ kind: 'block-confirmed', height: found.height, id });
     answer(state, id, found.reply, out);
   }
-  for (const [id, request] of state.mempool) {
-    const refusal = refusalOf(state, request);
-    if (!refusal) continue;
-    state.mempool.delete(id);
+  for (const [id, refusal] of dropConflicts(state)) {
     out.note({ kind: 'block-conflict', id });
     answer(state, id, refusal, out);
   }
@@ -169,10 +183,8 @@ function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<
   const fresh = blocks.filter(({ id }) => !state.blocks.has(id));
   const tip = fresh.at(-1);
   if (!tip) return;
-  for (const block of fresh) {
-    store(state, block);
-    out.persist({ kind: 'block', block });
-  }
+  store(state, fresh);
+  out.persist({ kind: 'blocks', blocks: fresh });
   const discarded = followIfLonger(state, tip);
   if (discarded > 0) out.note({ kind: 'block-reorg', height: tip.height, discarded });
   settle(state, out);
@@ -189,7 +201,7 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
   switch (message.kind) {
     case 'transaction': {
       const { request } = message;
-      if (!state.included.has(request.id)) state.mempool.set(request.id, request);
+      if (!state.included.has(request.id)) admit(state.mempool, request);
       return;
     }
     case 'blocks':
@@ -220,7 +232,7 @@ function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
     out.note({ kind: 'block-read', height: block.height, id });
     return answer(state, id, reply, out);
   }
-  state.mempool.set(id, request);
+  if (!admit(state.mempool, request)) return answer(state, id, MEMPOOL_FULL, out);
   // 1. "New transactions are broadcast to all nodes."
   broadcast(state, { kind: 'transaction', request }, out);
 }
@@ -228,7 +240,6 @@ function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
 function step(state: NakamotoState, input: Input<Types>, config: NakamotoConfig, out: Out<Types>) {
   if (input.kind === 'invoke') invoke(state, input.request, out);
   if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
-  if (input.kind === 'started') settle(state, out);
   const timer = input.kind === 'timeout' && input.timer;
   if (timer === 'mine') mine(state, out);
   if (timer === 'mine' || input.kind === 'started') work(state, out);
@@ -249,7 +260,9 @@ const carries = (message: NakamotoMessage): OperationId[] =>
 
 /** The chain that a replica which is down will recover: that of the first of its highest blocks. */
 function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
-  const blocks = new Map(journal.map(({ block }) => [block.id, block]));
+  const blocks = new Map(
+    journal.flatMap((record) => record.blocks).map((block) => [block.id, block]),
+  );
   const tip = [...blocks.values()].reduce((a, b) => (b.height > a.height ? b : a), GENESIS);
   const chain: LedgerBlock[] = [];
   for (let block = blocks.get(tip.id); block; block = blocks.get(block.parent)) chain.push(block);
@@ -277,9 +290,11 @@ export const nakamotoProtocol: Protocol<Types> = {
       asked: new Set(),
       mined: 0,
     };
-    for (const { block } of journal) {
-      store(state, block);
-      followIfLonger(state, block);
+    for (const { blocks } of journal) {
+      store(state, blocks);
+      followIfLonger(state, blocks.at(-1)!);
+      // Otherwise a payment that was dropped long ago would be mined as soon as a deposit covers it.
+      dropConflicts(state);
     }
     return state;
   },

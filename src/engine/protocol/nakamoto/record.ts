@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { SECOND } from '../../model.ts';
 import { unknown } from '../../validation/checks.ts';
-import { id, integer, timer } from '../../validation/fields.ts';
+import { id, integer, micros, timer } from '../../validation/fields.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
 import {
@@ -17,10 +17,12 @@ import { confirmedIn, isOnChain, nakamotoProtocol as protocol } from './nakamoto
 import type { NakamotoConfig, NakamotoState } from './nakamoto.ts';
 
 const CONFIRMATIONS_MAX = 1000;
+/** A replica keeps the balances after every block, so the number of blocks in a run must stay small. */
+const BLOCK_INTERVAL_MIN = 100_000;
 
 const schema = v.strictObject({
   /** The mean time between blocks, of all replicas together. */
-  blockInterval: v.exactOptional(timer),
+  blockInterval: v.exactOptional(micros(BLOCK_INTERVAL_MIN, LIMITS.timer)),
   /** A payment is answered once its block is this deep, counting that block. */
   confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
   /** Relative mining power by host; 1 for a host that is not listed. */

@@ -7,6 +7,7 @@ import type {
   Protocol,
   ProtocolTypes,
   ReplicaId,
+  Reply,
   Request,
   StateMachine,
 } from '../../model.ts';
@@ -24,6 +25,16 @@ export const GENESIS: LedgerBlock = { id: 0, parent: -1, height: 0, by: -1, requ
 export interface Transaction {
   readonly kind: 'transaction';
   readonly request: Request;
+}
+
+/** A replica whose mempool holds this many requests takes no more, so that a long partition cannot exhaust memory. */
+export const MEMPOOL_MAX = 1000;
+export const MEMPOOL_FULL: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
+
+/** Returns false if the mempool is full and does not hold the request already. */
+export function admit(mempool: Map<OperationId, Request>, request: Request): boolean {
+  if (mempool.size < MEMPOOL_MAX) mempool.set(request.id, request);
+  return mempool.has(request.id);
 }
 
 export type Wallets = StateMachine<RegisterMachineState>;

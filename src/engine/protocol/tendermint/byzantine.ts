@@ -1,41 +1,121 @@
 /**
- * A Byzantine replica that equivocates: it tells each replica what that one wants to hear. It follows the decided
- * blocks like any other, but keeps its real votes to itself, ignores its lock and passes nothing on.
+ * A Byzantine replica that equivocates. It follows the decided blocks like any other, but keeps its real votes to
+ * itself, ignores its lock and passes nothing on. The setting `equivocation` chooses what it sends in their place.
  */
+import { hashIntegers } from '../../causality/hash.ts';
 import type { ReplicaId } from '../../model.ts';
-import type { Signed } from './messages.ts';
-import { blockOf } from './state.ts';
-import type { TendermintOut, TendermintState } from './state.ts';
+import type { BlockProposal, Signed, Vote } from './messages.ts';
+import { blockOf, proposalsIn, sealed } from './state.ts';
+import type { TendermintConfig, TendermintOut, TendermintState } from './state.ts';
 
-/**
- * Takes the place of a broadcast. As proposer it sends the waiting requests to one half of the replicas, and to the
- * other half a block without the first of them. At every third height that block repeats an old request.
- */
-export function sendConflicting(state: TendermintState, message: Signed, out: TendermintOut): void {
-  if (message.kind !== 'proposal') return out.send(state.self, message);
-  const { height, round } = message;
-  const { replicas } = state.config;
-  const waiting = [...state.mempool.values()];
-  const repeated = height % 3 === 0 ? state.block.requests : [];
-  const [first, second] = [waiting, [...repeated, ...waiting.slice(1)]].map((requests) =>
-    blockOf(state, requests),
-  );
-  if (first!.id !== second!.id) out.note({ kind: 'block-equivocated', height, round });
-  for (const replica of replicas) {
-    const block = 2 * replica < replicas.length ? first! : second!;
-    out.send(replica, { ...message, block, validRound: -1 });
-  }
+interface Equivocation {
+  /** The proposals that replica `to` gets in place of the real one. */
+  proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
+  /** The votes that a correct replica gets in answer to its own. */
+  votes(state: TendermintState, heard: Vote): Vote[];
 }
 
-/** Answers each of a replica's own votes with the same vote, so that every side counts this replica as its own. */
-export function echoVotes(
-  { self, config }: TendermintState,
+/**
+ * Tells each replica what it wants to hear. One half of them gets a block of the waiting requests, and the other a
+ * block without the first of these. At every third height that block repeats an old request.
+ */
+const split: Equivocation = {
+  proposals(state, real, to) {
+    const waiting = [...state.mempool.values()];
+    const repeated = real.height % 3 === 0 ? state.block.requests : [];
+    const isFirstHalf = 2 * to < state.config.replicas.length;
+    const block = blockOf(state, isFirstHalf ? waiting : [...repeated, ...waiting.slice(1)]);
+    return [{ ...real, block, validRound: -1 }];
+  },
+  votes: ({ self }, heard) => [{ ...heard, by: self }],
+};
+
+/**
+ * Draws one of `options`, always the same for the same `keys`. A repeated vote so gets the same answer, and the
+ * Byzantine replicas act in concert.
+ */
+const drawn = <T>({ config }: TendermintState, keys: readonly number[], options: readonly T[]): T =>
+  options[hashIntegers([config.seed, ...keys]) % options.length]!;
+
+/** Valid and invalid blocks, and claims that a block already has the prevotes that open a lock. */
+function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
+  const waiting = [...state.mempool.values()];
+  const [whole, partial] = [blockOf(state, waiting), blockOf(state, waiting.slice(1))];
+  const blocks = [
+    whole,
+    partial,
+    blockOf(state, waiting.toReversed()),
+    blockOf(state, [...waiting, ...waiting]),
+    blockOf(state, [...state.block.requests, ...waiting]),
+    sealed({ ...whole, parent: state.block.parent }),
+    sealed({ ...whole, height: whole.height + 1 }),
+    { ...partial, id: whole.id },
+  ];
+  return [
+    real,
+    ...blocks.map((block) => ({ ...real, block, validRound: -1 })),
+    { ...real, block: partial, validRound: real.round - 1 },
+  ];
+}
+
+/** Draws two proposals for a round, and for each replica which of them it gets. Draws each vote too. */
+const random: Equivocation = {
+  proposals(state, real, to) {
+    const { height, round } = real;
+    const all = forgeries(state, real);
+    const [a, b] = [drawn(state, [height, round, 0], all), drawn(state, [height, round, 1], all)];
+    return drawn(state, [height, round, 2, to], [[a], [a], [a], [b], [b], [a, b], []]);
+  },
+  votes(state, heard) {
+    const { by, height, round, kind } = heard;
+    const keys = [height, round, kind === 'prevote' ? 3 : 4, by];
+    const same = { ...heard, by: state.self };
+    const nil = { ...same, value: null };
+    const rivals = proposalsIn(state).filter(({ block }) => block.id !== heard.value);
+    const rival = { ...same, value: rivals.at(-1)?.block.id ?? null };
+    const early = { ...same, kind: 'precommit' } as const;
+    const later = { ...same, round: round + drawn(state, [...keys, 0], [1, 2, 50]) };
+    return drawn(state, keys, [
+      [same],
+      [same],
+      [same, early],
+      [same, nil],
+      [nil],
+      [rival],
+      [later],
+      [],
+    ]);
+  },
+};
+
+const BY_SETTING: Record<TendermintConfig['equivocation'], Equivocation> = { split, random };
+
+/** Takes the place of a broadcast. Only the replica itself gets the real message. */
+export function sendConflicting(state: TendermintState, message: Signed, out: TendermintOut): void {
+  const { self, config } = state;
+  out.send(self, message);
+  if (message.kind !== 'proposal') return;
+  const sent = new Set<number>();
+  for (const to of config.replicas) {
+    for (const proposal of BY_SETTING[config.equivocation].proposals(state, message, to)) {
+      sent.add(proposal.block.id);
+      if (to !== self) out.send(to, proposal);
+    }
+  }
+  const { height, round } = message;
+  if (sent.size > 1) out.note({ kind: 'block-equivocated', height, round });
+}
+
+/** Answers the votes that replica `from` has cast itself. */
+export function answerVotes(
+  state: TendermintState,
   from: ReplicaId,
   messages: readonly Signed[],
   out: TendermintOut,
 ): void {
-  if (config.byzantine.includes(from)) return;
+  const { byzantine, equivocation } = state.config;
+  if (byzantine.includes(from)) return;
   for (const message of messages)
     if (message.kind !== 'proposal' && message.by === from)
-      out.send(from, { ...message, by: self });
+      for (const vote of BY_SETTING[equivocation].votes(state, message)) out.send(from, vote);
 }

@@ -10,6 +10,7 @@ import {
   heightOf,
   isByzantine,
   isSameMessage,
+  isSealed,
   isValid,
   proposalsIn,
   proposerOf,
@@ -38,7 +39,8 @@ type Rule = (state: TendermintState, out: TendermintOut) => boolean;
  */
 function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { round, step, locked, valid, log, config } = state;
-  const consensus = { round, step, locked, valid, log: [...log, message] };
+  state.pending = [...state.pending, message];
+  const consensus = { round, step, locked, valid, log: [...log, ...state.pending] };
   out.persist({ kind: 'signed', consensus });
   if (isByzantine(state)) sendConflicting(state, message, out);
   else for (const replica of config.replicas) out.send(replica, message);
@@ -137,6 +139,22 @@ const uponPrevotesForBlock: Rule = (state, out) => {
   return vote(state, 'precommit', block.id, out);
 };
 
+/**
+ * Lines 42 and 43 for a round that is over. The paper's gossip delivers these prevotes before the round ends. Here they
+ * may come a heartbeat later, and until a proposer knows them, the replicas that they locked refuse its blocks.
+ */
+const uponEarlierPrevotes: Rule = (state) => {
+  const proposal = proposalsIn(state).find(
+    ({ round, block }) =>
+      round < state.round &&
+      round > (state.valid?.round ?? -1) &&
+      hasQuorum(state, 'prevote', round, block.id) &&
+      isValid(state, block),
+  );
+  if (proposal) state.valid = { block: proposal.block, round: proposal.round };
+  return proposal !== undefined;
+};
+
 /** Lines 44 to 46. */
 const uponPrevotesForNil: Rule = (state, out) =>
   state.step === 'prevote' &&
@@ -158,7 +176,7 @@ export function applyDecision(state: TendermintState, decision: DecidedBlock): v
     state.mempool.delete(request.id);
   }
   state.decisions.push(decision);
-  Object.assign(state, NEW_HEIGHT, { block, log: state.early, early: [] });
+  Object.assign(state, NEW_HEIGHT, { block, log: state.early, early: [], pending: [] });
 }
 
 /** Lines 49 to 54: in any round. */
@@ -192,6 +210,7 @@ const uponLaterRound: Rule = (state, out) => {
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
+  uponEarlierPrevotes,
   uponLaterRound,
   uponProposal,
   uponPrevotesForBlock,
@@ -200,8 +219,24 @@ const RULES: readonly Rule[] = [
   uponAnyPrecommits,
 ];
 
+/**
+ * Keeps the log from growing with the rounds. What remains lets a peer follow: the previous round shows why this one
+ * began, the valid block's round opens locks, and each sender's latest round counts for line 55. A block whose
+ * precommits are dropped is locked, so a later round decides it.
+ */
+function pruneLog(state: TendermintState): void {
+  const isNeeded = ({ round }: Signed): boolean =>
+    Math.abs(round - state.round) <= 1 || round === state.valid?.round;
+  const { log } = state;
+  if (log.every(isNeeded)) return;
+  const isLatest = ({ by, round }: Signed): boolean =>
+    round > state.round && !log.some((other) => other.by === by && other.round > round);
+  state.log = log.filter((message) => isNeeded(message) || isLatest(message));
+}
+
 export function applyRules(state: TendermintState, out: TendermintOut): void {
   while (RULES.some((rule) => rule(state, out)));
+  pruneLog(state);
 }
 
 /** Lines 57 to 67. */
@@ -215,19 +250,24 @@ export function onTimeout(
   if (timer === 'precommit') startRound(state, state.round + 1, out);
 }
 
-/** Adds a message to the log. Returns false if it is known, of another height, or a proposal out of turn. */
-export function logMessage(state: TendermintState, message: Signed): boolean {
+/** Adds a message to the log, unless it is known, of another height, or a proposal that is out of turn or forged. */
+export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);
-  if (ahead !== 0 && ahead !== 1) return false;
-  if (kind === 'proposal' && by !== proposerOf(state, height, round)) return false;
+  if (ahead !== 0 && (ahead !== 1 || round !== 0)) return;
+  if (by === state.self) state.pending = state.pending.filter((own) => own !== message);
   const list = ahead === 0 ? 'log' : 'early';
-  if (state[list].some((known) => isSameMessage(known, message))) return false;
+  if (state[list].some((known) => isSameMessage(known, message))) return;
+  if (kind === 'proposal' && !(by === proposerOf(state, height, round) && isSealed(message.block)))
+    return;
   state[list] = [...state[list], message];
-  return ahead === 0;
 }
 
 /** Decides the blocks that a `commit` proves, without voting at heights that are over. */
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
-  for (const message of log) if (logMessage(state, message)) uponPrecommitsForBlock(state, out);
+  for (const message of log) {
+    logMessage(state, message);
+    // Also after a known message: the whole proof may have come early.
+    if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
+  }
 }

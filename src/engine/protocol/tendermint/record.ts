@@ -18,6 +18,7 @@ import { createRegisters } from '../state-machine/register.ts';
 import type { Vote } from './messages.ts';
 import { TENDERMINT_MODES } from './modes.ts';
 import {
+  EQUIVOCATIONS,
   TENDERMINT_BUGS,
   heightOf,
   isByzantine,
@@ -40,6 +41,7 @@ const schema = v.strictObject({
   heartbeat: v.exactOptional(timer),
   /** The hosts whose replicas equivocate. */
   byzantine: v.exactOptional(listSchema(id, LIMITS.hosts)),
+  equivocation: v.exactOptional(v.picklist(EQUIVOCATIONS)),
   bug: v.exactOptional(v.picklist(TENDERMINT_BUGS)),
 });
 export type TendermintSettings = v.InferOutput<typeof schema>;
@@ -49,6 +51,7 @@ const settingsIn = ({ settings }: ProtocolSetup) => ({
   timeoutDelta: 100_000,
   heartbeat: SECOND,
   byzantine: [],
+  equivocation: 'split' as const,
   ...(settings as TendermintSettings),
 });
 
@@ -59,6 +62,7 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
     replicas: allReplicas(setup),
     wallets: createRegisters(setup.initial),
     byzantine: replicasOn(setup.hosts, settings.byzantine),
+    seed: Math.floor(setup.draw('equivocation') * 2 ** 32),
   };
 }
 
@@ -136,6 +140,11 @@ export const tendermint = {
     return joined.map(() => ({ read: decides, write: decides }));
   },
   heartbeat: (setup) => settingsIn(setup).heartbeat,
+  // Each gossip message repeats two votes of every replica. A request may get a block, and so two votes, of its own.
+  traffic: ({ hosts: { length: n } }) => ({
+    perHeartbeat: n * (n - 1) * 2 * n,
+    perRequest: 2 * n + 2 * n * n,
+  }),
   // A replica that is behind says so at its next heartbeat, and gets all that it lacks in one message.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
   leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),

@@ -1,6 +1,5 @@
 /** A Tendermint replica's state, and the questions that the algorithm asks of its message log. */
-import { mix32 } from '../../causality/hash.ts';
-import { clientOf } from '../../model.ts';
+import { hashIntegers } from '../../causality/hash.ts';
 import type { Micros, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
 import type {
@@ -16,6 +15,9 @@ import type {
 export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-majority'] as const;
 export type TendermintBug = (typeof TENDERMINT_BUGS)[number];
 
+/** How Byzantine replicas equivocate: see byzantine.ts. */
+export const EQUIVOCATIONS = ['split', 'random'] as const;
+
 export interface TendermintConfig {
   readonly replicas: readonly ReplicaId[];
   readonly wallets: Wallets;
@@ -25,6 +27,9 @@ export interface TendermintConfig {
   readonly heartbeat: Micros;
   /** The replicas that equivocate. They know each other; a correct replica only looks for itself here. */
   readonly byzantine: readonly ReplicaId[];
+  readonly equivocation: (typeof EQUIVOCATIONS)[number];
+  /** Fixed per run. Random equivocation is a function of it. */
+  readonly seed: number;
   readonly bug?: TendermintBug;
 }
 
@@ -40,7 +45,7 @@ export interface Consensus {
   step: 'propose' | 'prevote' | 'precommit';
   locked: BlockInRound | null;
   valid: BlockInRound | null;
-  /** The messages of this height. Replaced, never mutated. */
+  /** The messages of this height that `pruneLog` has kept. Replaced, never mutated. */
   log: readonly Signed[];
 }
 
@@ -62,7 +67,9 @@ export interface TendermintState extends Consensus, Applied {
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
-  /** Messages of the next height, from replicas that decided sooner. */
+  /** Its own messages that have not yet come back to it, from the disk and through its host's queue. */
+  pending: readonly Signed[];
+  /** Messages of the next height's first round, from replicas that decided sooner. */
   early: readonly Signed[];
   /** The timeouts that were scheduled in this round: the paper's "for the first time". */
   scheduled: readonly TendermintTimer[];
@@ -102,17 +109,34 @@ export function quorumOf({ config: { replicas, bug }, heard, self }: TendermintS
 export const proposerOf = ({ config }: TendermintState, height: number, round: number): ReplicaId =>
   (height - 1 + round) % config.replicas.length;
 
-/** A block on top of the last decided one. Its id is a hash of its content. */
-export function blockOf(state: TendermintState, requests: readonly Request[]): LedgerBlock {
-  const { block: parent, self: by } = state;
-  const content = [by, ...requests.flatMap(({ id }) => [clientOf(id), id])];
-  const id = content.reduce((hash, part) => mix32(mix32(hash + 1) ^ part), parent.id);
-  return { id, parent: parent.id, height: parent.height + 1, by, requests };
-}
+const hashOf = ({ parent, height, by, requests }: Omit<LedgerBlock, 'id'>): BlockId =>
+  hashIntegers([parent, height, by, ...requests.map(({ id }) => id)]);
 
-/** The paper's valid(v): the block continues this chain, and repeats none of its requests. */
-export const isValid = (state: TendermintState, { parent, requests }: LedgerBlock): boolean =>
-  parent === state.block.id && requests.every(({ id }) => !state.replies.has(id));
+/** Gives a block its id, which is a hash of its content. */
+export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
+  ...content,
+  id: hashOf(content),
+});
+
+/** A block on top of the last decided one. */
+export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
+  sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
+
+/** Votes name a block by its id, so a block whose id is not its hash could stand in for another. */
+export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
+
+/**
+ * The paper's valid(v): the block continues this chain, and no request would take effect twice. A payment that
+ * exceeds the balance is valid, and is declined when the block is applied.
+ */
+export const isValid = (
+  state: TendermintState,
+  { parent, height, requests }: LedgerBlock,
+): boolean =>
+  parent === state.block.id &&
+  height === heightOf(state) &&
+  requests.every(({ id }) => !state.replies.has(id)) &&
+  new Set(requests.map(({ id }) => id)).size === requests.length;
 
 const valueIn = (message: Signed): BlockId | null =>
   message.kind === 'proposal' ? message.block.id : message.value;

@@ -7,13 +7,15 @@ import type { Input, MessageClass, Protocol, ReplicaId, Request } from '../../mo
 import {
   GENESIS,
   HEADER_BYTES,
+  MEMPOOL_FULL,
   REQUEST_BYTES,
+  admit,
   bytesOfBlocks,
   requestIdsIn,
   walletsView,
 } from '../state-machine/blocks.ts';
 import type { LedgerBlock } from '../state-machine/blocks.ts';
-import { echoVotes } from './byzantine.ts';
+import { answerVotes } from './byzantine.ts';
 import {
   NEW_HEIGHT,
   applyDecision,
@@ -36,15 +38,15 @@ function sendToOthers(
 }
 
 function addToMempool(state: TendermintState, request: Request): void {
-  if (!state.replies.has(request.id)) state.mempool.set(request.id, request);
+  if (!state.replies.has(request.id)) admit(state.mempool, request);
 }
 
 /** Reads go into a block like writes, which makes them linearizable. */
 function invoke(state: TendermintState, request: Request, out: TendermintOut): void {
   const reply = state.replies.get(request.id);
   if (reply) return out.respond(request.id, reply);
+  if (!admit(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL);
   state.asked.add(request.id);
-  addToMempool(state, request);
   sendToOthers(state, { kind: 'transaction', request }, out);
 }
 
@@ -52,6 +54,8 @@ function gossip(state: TendermintState, out: TendermintOut): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.asked].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
+  // A full queue drops a replica's messages to itself too.
+  for (const message of state.pending) out.send(state.self, message);
   state.heard = [[], state.heard[0]];
 }
 
@@ -69,7 +73,7 @@ function deliver(
   if (message.kind === 'transaction') return addToMempool(state, message.request);
   if (message.kind === 'commit') return catchUp(state, message.log, out);
   for (const signed of signedIn(message)) logMessage(state, signed);
-  if (isByzantine(state)) echoVotes(state, from, signedIn(message), out);
+  if (isByzantine(state)) answerVotes(state, from, signedIn(message), out);
   if (message.kind !== 'gossip') return;
   for (const request of message.requests) addToMempool(state, request);
   const log = state.decisions.slice(message.height).flatMap(({ proof }) => proof);
@@ -78,6 +82,7 @@ function deliver(
 
 function step(state: TendermintState, input: Input<TendermintTypes>, out: TendermintOut): void {
   const { heartbeat } = state.config;
+  const { log, round } = state;
   const isBeat = input.kind === 'timeout' && input.timer === 'gossip';
   if (input.kind === 'invoke') invoke(state, input.request, out);
   else if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
@@ -85,7 +90,8 @@ function step(state: TendermintState, input: Input<TendermintTypes>, out: Tender
   else if (input.kind === 'timeout') onTimeout(state, input.timer, out);
   else if (input.kind === 'started' && state.round >= 0) schedule(state, 'propose', out);
   if (isBeat || input.kind === 'started') out.setTimer('gossip', heartbeat, heartbeat);
-  applyRules(state, out);
+  // Most gossip repeats what the log holds, and then no rule can fire.
+  if (input.kind !== 'deliver' || state.log !== log || round < 0) applyRules(state, out);
 }
 
 const CLASSES: Readonly<Record<TendermintMessage['kind'], MessageClass>> = {
@@ -117,6 +123,7 @@ export const tendermintProtocol: Protocol<TendermintTypes> = {
       replies: new Map(),
       mempool: new Map(),
       asked: new Set(),
+      pending: [],
       early: [],
       scheduled: [],
       heard: [config.replicas, []],

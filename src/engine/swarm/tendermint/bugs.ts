@@ -7,13 +7,27 @@ const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
   name,
   protocol: 'tendermint',
   promise: 'one-block-a-height',
-  profile: { ...DEFAULT_PROFILE, modes: ['bft'], ...aim, tendermint: { bug: name } },
+  profile: {
+    ...DEFAULT_PROFILE,
+    modes: ['bft'],
+    ...aim,
+    tendermint: { ...aim.tendermint, bug: name },
+  },
 });
 
 export const TENDERMINT_BUG_CASES: readonly Bug[] = [
   tendermint('votes-of-reachable', { weather: { cut: 40 } }),
   // Lost votes are enough: one replica decides, and the others, of which one has locked that block, do not.
-  tendermint('lock-forgotten', { places: 4, weather: CALM }),
+  // Timeouts shorter than a message's delay start the next round before gossip spreads the decision.
+  tendermint('lock-forgotten', {
+    places: 4,
+    weather: CALM,
+    tendermint: { timeout: 1000, timeoutDelta: 2000, equivocation: 'random' },
+  }),
   // Of four replicas, a majority is already more than two thirds.
-  tendermint('plain-majority', { places: 7, weather: { block: 20 } }),
+  tendermint('plain-majority', {
+    places: 7,
+    weather: { block: 20 },
+    tendermint: { equivocation: 'split' },
+  }),
 ];

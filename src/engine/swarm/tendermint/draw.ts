@@ -11,5 +11,6 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
     () => left.splice(dice.below(left.length), 1)[0]!,
   );
   // The shortest timeout is less than many a round takes, so rounds often overlap.
-  return { byzantine, timeout: dice.oneOf([20_000, 100_000, 300_000]) };
+  const timeout = dice.oneOf([20_000, 100_000, 300_000]);
+  return { byzantine, timeout, equivocation: dice.chance(75) ? 'random' : 'split' };
 }

@@ -1,6 +1,7 @@
 /** What Tendermint guarantees with at most f Byzantine replicas. Safety is checked at every step of a correct one. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { BlockId } from '../../protocol/blocks.ts';
+import { requestIdsIn } from '../../protocol/state-machine/blocks.ts';
 import type { TendermintMessage } from '../../protocol/tendermint/messages.ts';
 import { isByzantine, toleratedOf } from '../../protocol/tendermint/state.ts';
 import type { TendermintState } from '../../protocol/tendermint/state.ts';
@@ -13,8 +14,8 @@ export function observeTendermint(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
 ): Observer {
-  /** By height: the first block that a correct replica decided. */
-  const decided: BlockId[] = [];
+  /** By height: the first block that a correct replica decided. Its requests are compared too, as an id can be forged. */
+  const decided: string[] = [];
   /** By replica: how many of its decisions have been compared since it started. */
   const compared = new Map<number, number>();
   const signed = new Map<string, BlockId | null>();
@@ -33,8 +34,9 @@ export function observeTendermint(
     stepped(_now, slot) {
       const decisions = correct(slot)?.decisions ?? [];
       for (let height = compared.get(slot) ?? 0; height < decisions.length; height++) {
-        const { id } = decisions[height]!.block;
-        if ((decided[height] ??= id) !== id) broken.add('one-block-a-height');
+        const { block } = decisions[height]!;
+        const content = [block.id, ...requestIdsIn([block])].join();
+        if ((decided[height] ??= content) !== content) broken.add('one-block-a-height');
       }
       compared.set(slot, decisions.length);
     },

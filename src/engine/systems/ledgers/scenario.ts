@@ -95,6 +95,7 @@ export const ledgers: Scenario = {
   services: {
     main: {
       mode: 'longest-chain',
+      switchable: true,
       hosts: HOSTS,
       initial: Object.fromEntries(['wallet', ...WALLETS].map((key) => [key, BALANCE])),
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) },

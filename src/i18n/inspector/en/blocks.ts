@@ -112,7 +112,7 @@ export const blocks = {
       ],
       leftOut: [
         'Signatures are assumed, not computed; stake, penalties and changes of the validators',
-        'A Byzantine replica equivocates in one fixed way, and does not lie to clients',
+        'A Byzantine replica equivocates, in a fixed or a random way, but does not lie to clients',
       ],
       timeout: 'Timeout of each step in round 0',
       timeoutDelta: 'Added in each further round',

@@ -87,7 +87,7 @@ export const blocks: BlockWords = {
       ],
       leftOut: [
         'Signatures maan liye gaye hain, compute nahi hote; stake, jurmaane aur validators ka badalna',
-        'Byzantine replica ek hi tay tareeke se equivocate karta hai, aur clients se jhooth nahi bolta',
+        'Byzantine replica tay ya random tareeke se equivocate karta hai, par clients se jhooth nahi bolta',
       ],
       timeout: 'Round 0 mein har step ka timeout',
       timeoutDelta: 'Har agle round mein itna zyada',

@@ -82,7 +82,7 @@ export const blocks: BlockWords = {
       ],
       leftOut: [
         'Signature मान लिए गए हैं, उनकी गणना नहीं होती; stake, जुर्माने और validator का बदलना',
-        'Byzantine replica एक ही तय तरीक़े से दोहरी बात करता है, और क्लाइंट से झूठ नहीं बोलता',
+        'Byzantine replica तय या random तरीक़े से दोहरी बात करता है, पर क्लाइंट से झूठ नहीं बोलता',
       ],
       timeout: 'Round 0 में हर step का timeout',
       timeoutDelta: 'हर अगले round में इतना ज़्यादा',
