@@ -111,3 +111,40 @@ it('the page shows heights, votes and undone payments, and the inspector a repli
     SOON,
   );
 });
+
+it('an undone payment is withdrawn on its phone, and BFT then shows neither it nor the chain’s violations @prove', async () => {
+  const house = await renderApp({ free: true, map: <LiveMap /> });
+  const { actions } = house.theatre.app;
+  const isAt = (seconds: number): void =>
+    house.until(({ slice, replaying }) => slice.time >= seconds * SECOND && replaying === null);
+  const board = () => screen.getByRole('region', { name: 'Live metrics' });
+  const kabir = () => document.querySelector('.phone-row[data-client=kabir]');
+  actions.openStage('ledgers');
+  house.until(({ scenario, replaying }) => scenario.name === 'ledgers' && replaying === null);
+  house.settle();
+  expect(board()).not.toHaveTextContent('Switch traffic on');
+  actions.setSpeed(20);
+  act(() => actions.play(true));
+  isAt(11);
+  act(() => actions.pay('kabir', 400));
+  isAt(12);
+  act(() => actions.pay('divya', 300));
+  isAt(65);
+  expect(kabir()).toHaveTextContent('Paid');
+  await screen.findByRole('img', { name: /^Blocks/ }, SOON);
+  expect([...document.querySelectorAll('.block:has(b)')].map((one) => one.textContent)).toEqual([
+    'K',
+    'D',
+  ]);
+  isAt(72);
+  act(() => actions.play(false));
+  house.settle();
+  expect(kabir()).toHaveTextContent('Undone');
+  expect(board()).toHaveTextContent(/[1-9]\d* violations(?!\/s)/);
+
+  act(() => actions.tune([VOTES]));
+  house.until(({ slice, replaying }) => slice.violations.length === 0 && replaying === null);
+  house.settle();
+  expect(kabir()).not.toHaveTextContent('Undone');
+  expect(board()).not.toHaveTextContent(/[1-9]\d* violations(?!\/s)/);
+});

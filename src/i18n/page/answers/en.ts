@@ -48,6 +48,8 @@ export const en = {
     declined: 'Declined',
     /** `left` may exceed `asked`: if the stock is split among replicas, each can sell only its own share. */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
+    undone: 'Undone',
+    wasConfirmed: 'had been confirmed',
     pending: 'Pending',
     pendingPay: 'may or may not have happened',
     pendingCheck: 'no answer came',

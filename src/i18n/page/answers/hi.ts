@@ -39,6 +39,8 @@ export const hi: AnswerMessages = {
     refusedBy: (p) => `${p.place} ने मना किया`,
     declined: 'डिक्लाइन',
     onlyLeft: (p) => `सिर्फ़ ${rupees(p.left)} बचे हैं`,
+    undone: 'पलट गया',
+    wasConfirmed: 'पहले कन्फ़र्म हुआ था',
     pending: 'पेंडिंग',
     pendingPay: 'हुआ या नहीं, पता नहीं',
     pendingCheck: 'जवाब नहीं आया',

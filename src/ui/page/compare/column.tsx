@@ -6,8 +6,7 @@ import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
 import { LiveMap } from '../map/map-wiring.tsx';
-import { askedHost } from '../../text/client-location.ts';
-import { ticketText } from '../../text/phone-text.ts';
+import { useTicket } from '../phones/phone-parts.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
 import { Replaying } from '../../base/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
@@ -122,9 +121,8 @@ function Phones() {
 
 function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: boolean }) {
   const words = useMessages();
-  const host = useApp(({ scenario }) => (phone.last ? askedHost(scenario, phone.last) : ''));
   const run = useRunName().name;
-  const ticket = phone.last && ticketText(words, phone.last, host, phone.shown);
+  const ticket = useTicket(phone);
   const { client, balance, shown } = phone;
   const name = personName(words, client);
   const isFlow = useApp(hasFlows);

@@ -41,8 +41,8 @@ export function DashboardFinding({
     if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
-    // The idle hint refers to the traffic control, which lessons do not have.
-    if (answers === 0) return isLesson || isWaiting ? '' : text.consistency.idle;
+    // The idle hint refers to the traffic control, which lessons and scenarios without a crowd do not have.
+    if (answers === 0) return isLesson || !scenario.crowd || isWaiting ? '' : text.consistency.idle;
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });
   };

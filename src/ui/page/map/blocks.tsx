@@ -208,9 +208,11 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {isNumbered && height}
-        {phones.length > 0 && (
-          <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join(' ')}</b>
+        {/* A block has room for its height or for a badge. Its neighbours still give the height. */}
+        {phones.length > 0 ? (
+          <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
+        ) : (
+          isNumbered && height
         )}
       </span>
     ));

@@ -5,6 +5,7 @@ import { personInitial, personName } from '../../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../base/context.ts';
 import { displayValueText, signText } from '../../base/value-text.ts';
 import { ticketText } from '../../text/phone-text.ts';
+import type { Ticket } from '../../text/phone-text.ts';
 import { askedHost, whereIs } from '../../text/client-location.ts';
 
 export interface PhoneProps {
@@ -12,18 +13,29 @@ export interface PhoneProps {
   readonly index: number;
 }
 
+/** The receipt for a client's last operation. A rollback withdraws it, although no message tells the client. */
+export function useTicket({ last, shown }: PhoneState): Ticket | null {
+  const words = useMessages();
+  const host = useApp(({ scenario }) => (last ? askedHost(scenario, last) : ''));
+  const isUndone = useApp(({ slice }) =>
+    slice.lostWrites.some(({ version, cause }) => version === last?.id && cause === 'rollback'),
+  );
+  const { undone, wasConfirmed } = words.outcome;
+  if (isUndone) return { mark: 'failed', head: undone, tail: wasConfirmed, more: null };
+  return last && ticketText(words, last, host, shown);
+}
+
 export function usePhone(phone: PhoneState) {
   const words = useMessages();
-  const [place, host, seconds] = useApp(
+  const [place, seconds] = useApp(
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
-      phone.last ? askedHost(state.scenario, phone.last) : '',
       // Round to whole seconds, so that the client's card re-renders once a second and not on every frame.
       Math.floor((state.playhead - (phone.asOf ?? phone.toldAt ?? 0)) / 1_000_000),
     ]),
   );
   const name = personName(words, phone.client);
-  const ticket = phone.last && ticketText(words, phone.last, host, phone.shown);
+  const ticket = useTicket(phone);
   return { name, place, seconds, ticket, label: words.phone.of({ name, place }) };
 }
 

@@ -9,7 +9,7 @@ export const text = {
   'try.chain': 'Longest chain: pay in both cities',
   'try.chain.see': 'Delhi is cut off. From ₹500, Kabir pays ₹400 and Divya ₹300.',
   'try.chain.1': 'A fork: each side mines blocks of its own, and each has one of the two payments.',
-  'try.chain.2': 'Six blocks deep on both sides: both are told Paid, ₹700 from ₹500.',
+  'try.chain.2': 'Six confirmations, its block and five on top: each is told Paid, ₹700 from ₹500.',
   'try.chain.3': 'Repaired. The longer fork wins, and the other is discarded with its payments.',
   'try.votes': 'BFT: 5 of 7 must vote',
   'try.votes.see': 'The same partition. To outvote 2 liars, a block needs 5 of the 7 replicas.',
@@ -21,10 +21,9 @@ export const text = {
   'try.bank.1': 'The south has 4 of 7, and Divya pays. Delhi has 3, and Kabir is refused.',
   'try.bank.2': 'In every family, only the member in the south can pay.',
   'try.deeper': 'Wait for 12 confirmations',
-  'try.deeper.see':
-    'A payment now counts when it is 12 blocks deep. The partition lasts two minutes.',
+  'try.deeper.see': 'A payment now needs its block and 11 on top. The partition lasts two minutes.',
   'try.deeper.1': 'Both forks grow. Neither side can see that the other exists.',
-  'try.deeper.2': 'Both payments are 12 blocks deep, and both are told Paid.',
+  'try.deeper.2': 'Both payments have 12 confirmations, and both are told Paid.',
   'try.byzantine': 'A majority and one liar',
   'try.byzantine.see':
     'Delhi and Bengaluru hear only Mumbai, which is Byzantine: it votes with both.',
@@ -41,7 +40,7 @@ export const text = {
   'end.bank':
     'Raft confirmed {south-paid|payment|payments} in the south, and none in Delhi. All of them are final.',
   'end.deeper':
-    'A longer partition beats any number of confirmations: {undone|payment|payments} undone, each 12 blocks deep.',
+    'A longer partition beats any number of confirmations: {undone|payment|payments} undone, each after 12.',
   'end.byzantine':
     'One liar split a majority: {phones-paid} was paid from ₹500. Against liars it takes more than two thirds.',
   'said.1': '“Bitcoin is CP: everybody has the same ledger.”',

@@ -10,7 +10,8 @@ export const text = {
   'try.chain.see': 'Delhi kat jaati hai. ₹500 mein se Kabir ₹400 deta hai aur Divya ₹300.',
   'try.chain.1':
     'Fork ban gaya: har side apne blocks mine karti hai, aur dono mein ek-ek payment hai.',
-  'try.chain.2': 'Dono taraf chhe confirmations: dono ko Paid dikhta hai, ₹500 mein se ₹700.',
+  'try.chain.2':
+    'Chhe confirmations, apna block aur upar paanch: dono ko Paid dikhta hai, ₹500 mein se ₹700.',
   'try.chain.3':
     'Network jud gaya. Lamba fork jeetta hai; doosra apne payments samet hat jaata hai.',
   'try.votes': 'BFT: 7 mein se 5 votes chahiye',
