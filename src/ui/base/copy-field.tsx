@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
+import { Button, QuietButton } from './buttons.tsx';
 
 /** Falls back to execCommand, because the Clipboard API is missing over HTTP and may be blocked in a frame. */
 async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
@@ -62,13 +63,9 @@ export function CopyField(props: {
         />
       </label>
       <div className="panel-buttons">
-        <button type="button" className="button" onClick={() => void copy()}>
-          {props.copy}
-        </button>
+        <Button onClick={() => void copy()}>{props.copy}</Button>
         {send && 'share' in navigator && (
-          <button type="button" className="button quiet" onClick={() => void share(send)}>
-            {send.name}
-          </button>
+          <QuietButton onClick={() => void share(send)}>{send.name}</QuietButton>
         )}
         {props.more}
       </div>

@@ -24,15 +24,24 @@ export function FactTable({
   );
 }
 
-export function RowTable({
-  caption,
-  heads,
-  rows,
-}: {
+interface RowTableProps {
   readonly caption: string;
   readonly heads: readonly string[];
   readonly rows: readonly { readonly id: string | number; readonly cells: readonly ReactNode[] }[];
-}) {
+}
+
+/** A table under a heading that repeats its caption, and what the table `means`. */
+export function TitledTable({ means, ...table }: RowTableProps & { readonly means?: string }) {
+  return (
+    <>
+      <h3>{table.caption}</h3>
+      {means && <p className="second">{means}</p>}
+      <RowTable {...table} />
+    </>
+  );
+}
+
+export function RowTable({ caption, heads, rows }: RowTableProps) {
   return (
     <div className="table-place">
       <table>

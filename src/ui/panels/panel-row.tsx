@@ -3,6 +3,7 @@ import type { App } from '../../store/state/app.ts';
 import { descriptorOf } from '../../store/state/panels.ts';
 import type { PanelId } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
+import { RowButton } from '../base/buttons.tsx';
 import { isRemembered, remember } from './recent-panels.ts';
 
 /** Opens the inspector on the replica inspected last, else on the leader, else on the first host. */
@@ -25,9 +26,9 @@ export function PanelRow(props: { readonly panel: PanelId; readonly open?: () =>
     else app.actions.openPanel(panel);
   };
   return (
-    <button type="button" className="panel-row" data-panel={panel} onClick={open}>
+    <RowButton data-panel={panel} onClick={open}>
       <b>{title}</b>
       {means !== undefined && <small>{means}</small>}
-    </button>
+    </RowButton>
   );
 }

@@ -12,6 +12,7 @@ import { useActions, useApp, useShell, useMessages } from '../context.ts';
 import { useRunName } from '../controls.ts';
 import { useLazy } from '../lazy.ts';
 import { linkTerms } from '../terms.tsx';
+import { LinkButton, ToolButton } from '../buttons.tsx';
 import { PanelStackContext } from './panel-stack.ts';
 import { useBack } from './use-back.ts';
 import { useCover } from './use-cover.ts';
@@ -72,13 +73,11 @@ export function Panel(props: {
             <SystemLabel />
           </h2>
           {back && (
-            <button type="button" className="link" onClick={() => actions.openPanel(back)}>
-              {words.buttons.back}
-            </button>
+            <LinkButton onClick={() => actions.openPanel(back)}>{words.buttons.back}</LinkButton>
           )}
-          <button type="button" className="tool" aria-label={words.buttons.close} onClick={close}>
+          <ToolButton aria-label={words.buttons.close} onClick={close}>
             <ToolIcon kind="close" />
-          </button>
+          </ToolButton>
         </header>
         <Replaying />
         {linkTerms(props.children)}

@@ -19,6 +19,7 @@ import { HashAt } from '../hash-at.tsx';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
+import { Button, QuietButton } from '../../base/buttons.tsx';
 
 export function AboutPanel() {
   const words = useMessages();
@@ -68,19 +69,17 @@ export function AboutPanel() {
       <h3>{text.about.acts}</h3>
       {run.interventions.length === 0 && <p>{text.about.noActs}</p>}
       <InterventionList acts={run.interventions} />
-      <button
-        type="button"
-        className="button"
+      <Button
         onClick={() => {
           actions.openPanel(null);
           actions.anotherSeed();
         }}
       >
         {text.about.another}
-      </button>
-      <button type="button" className="button quiet" onClick={() => actions.openPanel('model')}>
+      </Button>
+      <QuietButton onClick={() => actions.openPanel('model')}>
         {PANEL_LABELS.model[language].title}
-      </button>
+      </QuietButton>
       <p className="second">
         <a href="NOTICE.txt">{text.about.notice}</a>
       </p>

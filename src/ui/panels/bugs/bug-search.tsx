@@ -6,6 +6,7 @@ import type { InjectedBugName } from '../../../store/run/bugs.ts';
 import type { BugMessages } from '../../../i18n/bugs/en.ts';
 import { evidenceText } from '../../text/bug-text.ts';
 import { useShell } from '../../base/context.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 
 export function BugSearchControl(props: {
   readonly says: BugMessages;
@@ -33,9 +34,9 @@ export function BugSearchControl(props: {
   const searching = sought === bug;
   return (
     <div className="mistake-show">
-      <button type="button" className="button quiet" onClick={searching ? search.stop : begin}>
+      <QuietButton onClick={searching ? search.stop : begin}>
         {searching ? searchText.stop : searchText.show}
-      </button>
+      </QuietButton>
       {searching && !broken && <p className="second">{searchText.tried({ n: runs })}</p>}
       {!searching && failed === null && <p className="second">{searchText.means}</p>}
       {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}

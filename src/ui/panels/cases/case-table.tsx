@@ -9,6 +9,7 @@ import { count, moment, rupees } from '../../../i18n/format.ts';
 import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 
 /** Rows initially shown per kind. */
 const FEW = 4;
@@ -86,14 +87,9 @@ function Group({ says, format, group }: Printing & { readonly group: CaseGroup }
         <tr>
           <td>
             {isOpen && rest > 0 && <span>{says.unlisted({ n: rest })} </span>}
-            <button
-              type="button"
-              className="link"
-              aria-expanded={isOpen}
-              onClick={() => setOpen(!isOpen)}
-            >
+            <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen ? says.fewer : says.more({ n: listed.length - FEW, of: rest })}
-            </button>
+            </LinkButton>
           </td>
           <td>{rest > 0 && (format ? format(group.amount - total(shown)) : count(rest))}</td>
         </tr>
@@ -119,9 +115,7 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
       {operations.map(({ id, client, site, at, isRead, outcome, amount }) => (
         <span key={id}>
           {personName(words, client)}, {placeName(words, site)},{' '}
-          <button
-            type="button"
-            className="link"
+          <LinkButton
             title={says.seek}
             onClick={() => {
               play(false);
@@ -129,7 +123,7 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
             }}
           >
             {moment(at)}
-          </button>
+          </LinkButton>
           : {format && amount !== 0 ? format(amount) : says[isRead ? 'read' : 'write']}
           {outcome !== null && outcome !== 'ok' && `, ${says.outcomes[outcome]}`}{' '}
         </span>
@@ -139,15 +133,14 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
       {service === undefined ? (
         <small>{key}</small>
       ) : (
-        <button
-          type="button"
-          className="link cases-key"
+        <LinkButton
+          className="cases-key"
           aria-label={says.show({ key })}
           title={says.show({ key })}
           onClick={() => lookAt({ service, key })}
         >
           {key}
-        </button>
+        </LinkButton>
       )}
     </>
   );

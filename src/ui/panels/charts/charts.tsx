@@ -19,9 +19,6 @@ function LineChart(props: {
   readonly foot: string;
   readonly series: readonly Series[];
   readonly whole: boolean;
-  /** `tick` formats axis labels; `print` formats full values. */
-  readonly tick: (value: number) => string;
-  readonly print: (value: number) => string;
 }) {
   const { shared, series } = props;
   const greatest = Math.max(
@@ -39,7 +36,7 @@ function LineChart(props: {
       cells={(column) =>
         series.map(({ values }) => {
           const value = values[column] ?? null;
-          return value === null ? missingValueText(shared, column) : props.print(value);
+          return value === null ? missingValueText(shared, column) : count(value);
         })
       }
       renderPlot={(plot) => (
@@ -47,20 +44,19 @@ function LineChart(props: {
           plot={plot}
           heights={heightsOf(plot, greatest, props.whole)}
           series={series}
-          print={props.tick}
+          print={count}
         />
       )}
     />
   );
 }
 
-export function DivergenceChart({
-  shared,
-  samples,
-}: {
+interface ChartProps {
   readonly shared: SharedChartState;
   readonly samples: Measures['samples'];
-}) {
+}
+
+export function DivergenceChart({ shared, samples }: ChartProps) {
   const { charts } = shared.meters;
   const { behind, keys } = divergenceSeries(shared.columns, samples);
   return (
@@ -73,19 +69,11 @@ export function DivergenceChart({
         { name: charts.records, short: charts.short.records, values: keys },
       ]}
       whole
-      tick={count}
-      print={count}
     />
   );
 }
 
-export function MessagesChart({
-  shared,
-  samples,
-}: {
-  readonly shared: SharedChartState;
-  readonly samples: Measures['samples'];
-}) {
+export function MessagesChart({ shared, samples }: ChartProps) {
   const { charts } = shared.meters;
   const { sent, serving, died } = messagesOf(shared.columns, samples);
   return (
@@ -99,8 +87,6 @@ export function MessagesChart({
         { name: charts.died, short: charts.short.died, values: died },
       ]}
       whole={false}
-      tick={count}
-      print={count}
     />
   );
 }

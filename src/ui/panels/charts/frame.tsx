@@ -4,6 +4,7 @@ import type { OperationRecord } from '../../../engine/index.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { useViewportSize } from '../../map/use-viewport-size.ts';
+import { LinkButton, NumberButton } from '../../base/buttons.tsx';
 import { OperationsLink } from '../meters/operations-link.tsx';
 import { idsOf } from '../meters/ids.ts';
 import type { Band } from './bands.ts';
@@ -61,15 +62,13 @@ export function ChartFrame(props: ChartFrameProps) {
     <figure className="chart" aria-labelledby={name}>
       <figcaption>
         <b id={name}>{title}</b>
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           // There are four such buttons, so each accessible name adds its chart's title after the visible text.
           aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
           onClick={() => setAsTable(!asTable)}
         >
           {asTable ? charts.chart : charts.table}
-        </button>
+        </LinkButton>
       </figcaption>
       {asTable ? <TableView {...props} /> : <PlotView {...props} />}
     </figure>
@@ -156,9 +155,7 @@ function PlotView(props: ChartFrameProps) {
           {meters.show({ n: closed.length })}
         </OperationsLink>{' '}
         {shared.read !== null && (
-          <button type="button" className="number" onClick={() => shared.onRead(null)}>
-            {meters.charts.newest}
-          </button>
+          <NumberButton onClick={() => shared.onRead(null)}>{meters.charts.newest}</NumberButton>
         )}
       </p>
     </>

@@ -3,6 +3,8 @@ import { useStore } from 'zustand';
 import { openDroppedFile } from '../../../store/jobs/history-check.ts';
 import { useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
+import { FileButton } from '../../base/inputs.tsx';
 import { HistoryCheckPanel } from './history-check-panel.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { HistoryDetail } from './history.tsx';
@@ -48,14 +50,8 @@ function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOf
   return (
     <p className="judge-file" ref={head} tabIndex={-1}>
       <b>{file.name}</b>
-      {isOneOfMany && (
-        <button type="button" className="link" onClick={() => judge.choose(null)}>
-          {text.all}
-        </button>
-      )}
-      <button type="button" className="link" onClick={judge.putAway}>
-        {text.another}
-      </button>
+      {isOneOfMany && <LinkButton onClick={() => judge.choose(null)}>{text.all}</LinkButton>}
+      <LinkButton onClick={judge.putAway}>{text.another}</LinkButton>
     </p>
   );
 }
@@ -72,9 +68,7 @@ function CheckProgress() {
         {label}
         <progress value={reads ? progress.read : progress.explained || undefined} />
       </label>
-      <button type="button" className="button quiet" onClick={judge.stop}>
-        {text.stop}
-      </button>
+      <QuietButton onClick={judge.stop}>{text.stop}</QuietButton>
     </div>
   );
 }
@@ -86,22 +80,14 @@ function Chooser() {
   const field = useLostFocus<HTMLInputElement>();
   return (
     <div className="judge-chooser">
-      {/* The label acts as the button, because the native button uses the browser's language. */}
-      <label className="button file">
+      <FileButton
+        ref={field}
+        className="button"
+        accept=".jsonl,.json,.edn,.log,.txt"
+        onFile={(file) => openDroppedFile(app, file)}
+      >
         {text.choose}
-        <input
-          ref={field}
-          type="file"
-          className="sr-only"
-          accept=".jsonl,.json,.edn,.log,.txt"
-          onChange={({ target }) => {
-            const [file] = target.files ?? [];
-            if (file) void openDroppedFile(app, file);
-            // Reset the input, so that choosing the same file again fires a change event.
-            target.value = '';
-          }}
-        />
-      </label>
+      </FileButton>
       <span className="judge-drop">{text.drop}</span>
       <p className="second">{text.formats}</p>
     </div>

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { HistoryFinding, JudgedHistory } from '../../../store/jobs/history-check.ts';
 import { recordProblemText } from '../../../i18n/history-io/problem-text.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { LinkButton, RowButton } from '../../base/buttons.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { FindingMark } from './marks.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
@@ -57,9 +58,9 @@ function Group({
         ))}
       </ul>
       {left > 0 && (
-        <button type="button" className="link" onClick={() => setRows(rows + 5 * ROWS)}>
+        <LinkButton onClick={() => setRows(rows + 5 * ROWS)}>
           {text.showMore({ n: Math.min(left, 5 * ROWS), of: left })}
-        </button>
+        </LinkButton>
       )}
       {left <= 0 && n > histories.length && (
         <p className="second">{text.firstOnly({ n: histories.length })}</p>
@@ -73,10 +74,9 @@ function Row({ history }: { readonly history: JudgedHistory }) {
   const { judged, place } = history;
   const button = useLostFocus<HTMLButtonElement>(judge.store.getState().left === place);
   return (
-    <button
+    <RowButton
       ref={button}
-      type="button"
-      className="panel-row"
+
       data-place={place}
       onClick={() => judge.choose(place)}
     >
@@ -87,6 +87,6 @@ function Row({ history }: { readonly history: JudgedHistory }) {
         {judged.kind === 'transactions' && text.transactions}
         {judged.kind === 'broken' && recordProblemText(records, judged.problem)}
       </small>
-    </button>
+    </RowButton>
   );
 }

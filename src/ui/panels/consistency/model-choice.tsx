@@ -1,6 +1,7 @@
 /** Lets the user override the data model, which was guessed from the history's operations. */
 import { useStore } from 'zustand';
 import type { JudgedHistory } from '../../../store/jobs/history-check.ts';
+import { Select } from '../../base/inputs.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 
 export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
@@ -12,19 +13,14 @@ export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
   return (
     <label className="field judge-model">
       {text.judgedAs}
-      <select
+      <Select
         value={model}
-        onChange={({ target }) => {
-          const chosen = fits.find((each) => each === target.value);
-          if (chosen) judge.judgeAs(chosen);
-        }}
-      >
-        {fits.map((each) => (
-          <option key={each} value={each}>
-            {each}: {text.models[each === 'unchecked' ? 'merging' : each]}
-          </option>
-        ))}
-      </select>
+        options={fits.map((each) => [
+          each,
+          `${each}: ${text.models[each === 'unchecked' ? 'merging' : each]}`,
+        ])}
+        onChange={(chosen) => chosen !== 'causal' && judge.judgeAs(chosen)}
+      />
       <small>{text.guessed}</small>
       {again && <progress />}
     </label>

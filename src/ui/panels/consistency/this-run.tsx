@@ -3,6 +3,7 @@ import { runFile } from '../../../store/jobs/run-file.ts';
 import type { WrittenFormat } from '../../../store/jobs/run-file.ts';
 import { saveFile } from '../../base/save-file.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 
 const FORMATS = ['jsonl', 'edn'] as const satisfies readonly WrittenFormat[];
@@ -23,22 +24,17 @@ export function ThisRun() {
       <h3>{text.run}</h3>
       <p className="second">{text.runMeans({ at })}</p>
       <div className="panel-buttons">
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => write('jsonl', (file) => judge.check(file))}
-        >
+        <QuietButton onClick={() => write('jsonl', (file) => judge.check(file))}>
           {text.checkRun}
-        </button>
+        </QuietButton>
         {FORMATS.map((format) => (
-          <button
+          <QuietButton
             key={format}
-            type="button"
-            className="button quiet"
+
             onClick={() => write(format, (file) => saveFile(file.name, file))}
           >
             {text.save[format]}
-          </button>
+          </QuietButton>
         ))}
       </div>
       {failed && <p role="alert">{text.notWritten}</p>}

@@ -14,6 +14,7 @@ import {
 import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { Checkbox, Radio } from '../../base/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 
@@ -38,15 +39,14 @@ export function Answers(
       <fieldset className="decide-kinds">
         <legend>{says.data}</legend>
         {DECISION_DATA.map((data) => (
-          <label key={data} className="choice">
-            <input
-              type="radio"
-              name="decide-data"
-              checked={file.data === data}
-              onChange={() => draft.edit({ data })}
-            />
+          <Radio
+            key={data}
+            name="decide-data"
+            checked={file.data === data}
+            onChange={() => draft.edit({ data })}
+          >
             {says.kinds[data]}
-          </label>
+          </Radio>
         ))}
       </fieldset>
       <DecisionField
@@ -98,14 +98,13 @@ function Paste({ text, table, ticked }: Props & Pick<Draft, 'table' | 'ticked'>)
           <legend>{says.tick({ n: table.names.length })}</legend>
           <div className="decide-ticks">
             {table.names.slice(0, 500).map((name) => (
-              <label key={name} className="choice">
-                <input
-                  type="checkbox"
-                  checked={ticked.includes(name)}
-                  onChange={() => draft.tick(toggled(table.names, ticked, name))}
-                />
+              <Checkbox
+                key={name}
+                checked={ticked.includes(name)}
+                onChange={() => draft.tick(toggled(table.names, ticked, name))}
+              >
                 {name}
-              </label>
+              </Checkbox>
             ))}
           </div>
         </fieldset>
@@ -261,25 +260,19 @@ function More({ text, file, keys }: Props & { readonly keys: number | undefined 
       <fieldset className="decide-kinds">
         <legend>{says.levels}</legend>
         {DECISION_LEVELS.map((level) => (
-          <label key={level} className="choice">
-            <input
-              type="checkbox"
-              checked={file.levels.includes(level)}
-              onChange={() => draft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })}
-            />
+          <Checkbox
+            key={level}
+            checked={file.levels.includes(level)}
+            onChange={() => draft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })}
+          >
             {decisionLevelName(text, level)}
-          </label>
+          </Checkbox>
         ))}
       </fieldset>
       {file.sites.length > MOST.sitesWithPairs && (
-        <label className="choice">
-          <input
-            type="checkbox"
-            checked={file.allPairs}
-            onChange={() => draft.edit({ allPairs: !file.allPairs })}
-          />
+        <Checkbox checked={file.allPairs} onChange={() => draft.edit({ allPairs: !file.allPairs })}>
           {says.allPairs}
-        </label>
+        </Checkbox>
       )}
       <DecisionField
         text={text}

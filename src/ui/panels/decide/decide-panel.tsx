@@ -27,6 +27,7 @@ import { Panel } from '../../base/panel/panel.tsx';
 import { PrintedReport, rendered } from '../../base/report.tsx';
 import { saveFile } from '../../base/save-file.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { Button, QuietButton } from '../../base/buttons.tsx';
 import { GridProgress } from '../grid/grid.tsx';
 import { usePageAddress } from '../share/page-address.ts';
 import { Answers } from './answers.tsx';
@@ -169,9 +170,9 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
           </h3>
           {outcome && <small>{basisOf(text, outcome.runs)}</small>}
         </div>
-        <button type="button" className="button" disabled={!outcome} onClick={() => print()}>
+        <Button disabled={!outcome} onClick={() => print()}>
           {text.take.print}
-        </button>
+        </Button>
       </div>
       {linkTerms(<p>{[never, verdict?.why].filter(Boolean).join(' ')}</p>)}
       {verdict?.details.map(([label, detail]) => (
@@ -228,14 +229,9 @@ function TakeAlong({
   const { take: says } = text;
   const { url } = usePageAddress();
   const save = (label: string, name: string, content: (() => string) | null) => (
-    <button
-      type="button"
-      className="button quiet"
-      disabled={!content}
-      onClick={() => saveFile(name, new Blob([content!()]))}
-    >
+    <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
       {label}
-    </button>
+    </QuietButton>
   );
   return (
     <CopyField

@@ -14,6 +14,7 @@ import { decisionLevelName } from '../../../report/decision/text.ts';
 import { table } from '../../../report/report.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
 import { rendered } from '../../base/report.tsx';
+import { QuietButton } from '../../base/buttons.tsx';
 import { draft, loadRuns } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';
@@ -56,13 +57,11 @@ export function LoadSection(props: {
       </div>
       {status !== 'done' && (
         <div className="grid-progress">
-          <button
-            type="button"
-            className="button quiet"
+          <QuietButton
             onClick={status === 'running' ? loadRuns.stop : () => loadRuns.measure(decision)}
           >
             {status === 'running' ? says.stop : says.resume}
-          </button>
+          </QuietButton>
           {status === 'running' && <progress aria-label={text.load.title} />}
           {status === 'failed' && <p role="alert">{says.broke}</p>}
         </div>

@@ -17,6 +17,7 @@ import { table } from '../../../report/report.ts';
 import type { GridState } from '../../../store/jobs/decision-runs.ts';
 import { useActions } from '../../base/context.ts';
 import { rendered } from '../../base/report.tsx';
+import { Button } from '../../base/buttons.tsx';
 import { Grid } from '../grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
@@ -145,9 +146,7 @@ function OpenedCell(props: {
     <section ref={place} className="decide-cell" tabIndex={-1} aria-label={props.title}>
       <div className="decide-heading">
         <h3>{props.title}</h3>
-        <button type="button" className="button" onClick={see}>
-          {says.see}
-        </button>
+        <Button onClick={see}>{says.see}</Button>
       </div>
       <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
       <p className="second">

@@ -20,6 +20,7 @@ import { linkTerms } from '../../base/terms.tsx';
 import { useSampling } from '../../base/use-sampling.ts';
 import { interventionPhrase } from '../../text/time-phrases.ts';
 import { capital, faultTextContext } from '../../text/fault-text-context.ts';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 import { useEnding } from '../systems/use-said.ts';
 import './decisions.css';
 
@@ -48,17 +49,15 @@ export function DecisionsPanel() {
       </p>
       <div className="decisions-ending">
         <p>{ending !== null && linkTerms(ending)}</p>
-        <button type="button" className="link" onClick={() => look(scenario.duration)}>
+        <LinkButton onClick={() => look(scenario.duration)}>
           {says.toEnd({ time: storyTime(clock, scenario.duration) })}
-        </button>
-        <button
-          type="button"
-          className="link"
+        </LinkButton>
+        <LinkButton
           aria-disabled={reset.length === 0}
           onClick={() => reset.length > 0 && tune(reset)}
         >
           {says.reset}
-        </button>
+        </LinkButton>
       </div>
       <ol className="plain-list decisions">
         {decisions.map((decision) => (
@@ -136,14 +135,12 @@ function Row(props: {
       <span className="decision-what">
         <b>{systemMessage(shell, `by.${by}`) ?? by}:</b> {what}
       </span>
-      <button
-        type="button"
-        className="button quiet"
+      <QuietButton
         aria-label={`${off ? says.restore : says.takeBack}: ${what}`}
         onClick={() => onChange({ off: !off })}
       >
         {off ? says.restore : says.takeBack}
-      </button>
+      </QuietButton>
       <input
         ref={slider}
         type="range"

@@ -6,7 +6,7 @@ import { list } from '../../../i18n/format.ts';
 import { cutName, fibreName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { useEditor } from './context.ts';
-import { FieldFrame, NameField, PicksField, fieldId, useFieldValidation } from './fields.tsx';
+import { InputField, NameField, PicksField, useOptions, useSet } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import { useAppend } from './topology-sections.tsx';
 
@@ -44,27 +44,39 @@ export function NamedCuts() {
   );
 }
 
-function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
-  const words = useMessages();
-  const { editor, draft, says: text } = useEditor();
-  const sides = cutSides(draft, cut);
+/** The links of a named cut or of an intervention. */
+export function CablesField(props: {
+  readonly path: string;
+  readonly of: Pick<NamedCut, 'fibres' | 'where'>;
+}) {
+  const { path, of } = props;
+  const { draft, says: text } = useEditor();
+  const set = useSet();
   const choose = (fibres: readonly string[]) => {
     // Links already in the cut keep the point at which they are cut; a newly added link is cut in the middle (500
     // per mille).
-    const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
-    const next = { ...cut, fibres: [...fibres], ...(where && { where }) };
-    editor.edit(null, (now) => withValue(now, ['cuts', index], next));
+    const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
+    set(path, { ...of, fibres, ...(where && { where }) });
   };
+  const options = useOptions(fibreName)(draft.fibres);
+  return (
+    <PicksField
+      path={`${path}.fibres`}
+      label={text.fields.fibres}
+      options={options}
+      chosen={of.fibres}
+      onChoose={choose}
+    />
+  );
+}
+
+function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
+  const { draft, says: text } = useEditor();
+  const sides = cutSides(draft, cut);
   return (
     <>
       <NameField thing={{ what: 'cut', id: cut.id }} />
-      <PicksField
-        path={`cuts.${index}.fibres`}
-        label={text.fields.fibres}
-        options={draft.fibres.map(({ id }) => ({ value: id, label: fibreName(words, id) }))}
-        chosen={cut.fibres}
-        onChoose={choose}
-      />
+      <CablesField path={`cuts.${index}`} of={cut} />
       {sides.length < 2 ? (
         <p className="second">{text.partsNobody}</p>
       ) : (
@@ -92,24 +104,17 @@ function SideName(props: {
     side.group === null
       ? `cuts.${index}.sides.${side.hosts.join('+')}`
       : `cuts.${index}.groups.${side.group}.name`;
-  const { aria, note } = useFieldValidation(path);
   const places = side.hosts.map((host) => placeName(words, host));
   return (
-    <FieldFrame path={path} label={list(places, words.and)} note={note}>
-      <input
-        id={fieldId(path)}
-        type="text"
-        spellCheck={false}
-        autoComplete="off"
-        value={side.group === null ? '' : (cut.groups[side.group]?.name ?? '')}
-        onChange={({ target }) =>
-          editor.edit(`cuts.${index}.${side.hosts.join('+')}`, (now) =>
-            withValue(now, ['cuts', index], withSideName(cut, side, target.value)),
-          )
-        }
-        onBlur={editor.leave}
-        {...aria}
-      />
-    </FieldFrame>
+    <InputField
+      path={path}
+      label={list(places, words.and)}
+      value={side.group === null ? '' : (cut.groups[side.group]?.name ?? '')}
+      onChange={({ target }) =>
+        editor.edit(`cuts.${index}.${side.hosts.join('+')}`, (now) =>
+          withValue(now, ['cuts', index], withSideName(cut, side, target.value)),
+        )
+      }
+    />
   );
 }

@@ -6,6 +6,8 @@ import { usePageAddress } from '../share/page-address.ts';
 import { ReachNote } from '../share/reach-note.tsx';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../text/problem-text.ts';
+import { QuietButton } from '../../base/buttons.tsx';
+import { FileButton } from '../../base/inputs.tsx';
 
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
@@ -16,8 +18,7 @@ export function Documents() {
   const save = () => {
     saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
   };
-  const open = async (file: File | undefined) => {
-    if (!file) return;
+  const open = async (file: File) => {
     const read = await readDraft(file);
     if (read.ok) editor.replace(read.draft);
     refuse(read.ok ? null : text.refused({ reason: refusalText(context, read.notice) }));
@@ -26,23 +27,8 @@ export function Documents() {
     <div className="edit-documents">
       {reduced.length > 0 && <output>{text.reduced({ fields: reduced.join(', ') })}</output>}
       <div className="panel-buttons">
-        <button type="button" className="button quiet" onClick={save}>
-          {text.save}
-        </button>
-        {/* The label acts as the button, because the native button uses the browser's language. */}
-        <label className="button quiet file">
-          {text.open}
-          <input
-            type="file"
-            className="sr-only"
-            accept=".json,.jsonc,application/json"
-            onChange={({ target }) => {
-              void open(target.files?.[0]);
-              // Reset the input, so that choosing the same file again fires a change event.
-              target.value = '';
-            }}
-          />
-        </label>
+        <QuietButton onClick={save}>{text.save}</QuietButton>
+        <FileButton onFile={open}>{text.open}</FileButton>
       </div>
       <Link key={problems.length === 0 ? 'sound' : 'unsound'} />
       <p className="second">
@@ -63,14 +49,12 @@ function Link() {
   const fragment = shared?.of === draft ? shared.fragment : null;
   return (
     <>
-      <button
-        type="button"
-        className="button quiet"
+      <QuietButton
         disabled={problems.length > 0}
         onClick={() => setShared({ of: draft, fragment: draftLink(draft) })}
       >
         {text.share}
-      </button>
+      </QuietButton>
       {fragment === '' && <p>{text.linkTooLarge}</p>}
       {fragment !== null && fragment !== '' && <LinkField fragment={fragment} />}
     </>

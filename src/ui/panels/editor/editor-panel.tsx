@@ -21,6 +21,7 @@ import { NumberField, EditorTextField, fieldId } from './fields.tsx';
 import { Section } from './folds.tsx';
 import { ClientsSection } from './phones-part.tsx';
 import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
+import { Button, LinkButton, QuietButton } from '../../base/buttons.tsx';
 import { Services } from './service-part.tsx';
 import { Fibres, Hosts, Sites } from './topology-sections.tsx';
 import { Timeline } from './timeline-part.tsx';
@@ -149,22 +150,18 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
         <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>
           {messages.slice(0, MOST_LISTED).map(([{ path, kind }, text]) => (
             <li key={`${path} ${kind}`}>
-              <button
-                type="button"
-                className="link"
+              <LinkButton
                 data-odd={wrong.length > 0 ? undefined : ''}
                 onClick={() => editor.goTo(path)}
               >
                 {text}
-              </button>
+              </LinkButton>
             </li>
           ))}
         </ul>
       )}
       <div className="panel-buttons">
-        <button
-          type="button"
-          className="button"
+        <Button
           disabled={wrong.length > 0}
           onClick={() => {
             editor.run();
@@ -172,23 +169,13 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
           }}
         >
           {strings.run}
-        </button>
-        <button
-          type="button"
-          className="button quiet"
-          disabled={!canUndo}
-          onClick={() => editor.undo()}
-        >
+        </Button>
+        <QuietButton disabled={!canUndo} onClick={() => editor.undo()}>
           {strings.undo}
-        </button>
-        <button
-          type="button"
-          className="button quiet"
-          disabled={!canRedo}
-          onClick={() => editor.redo()}
-        >
+        </QuietButton>
+        <QuietButton disabled={!canRedo} onClick={() => editor.redo()}>
           {strings.redo}
-        </button>
+        </QuietButton>
       </div>
     </div>
   );

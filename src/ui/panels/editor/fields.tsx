@@ -1,12 +1,16 @@
 import { useState } from 'react';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { withValue } from '../../../store/editor/edits.ts';
 import { namePath, isSameEntity } from '../../../store/editor/names.ts';
 import type { DraftEntity } from '../../../store/editor/names.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
 import { parseInUnit, shownIn } from '../../text/units.ts';
 import type { DisplayUnit } from '../../text/units.ts';
+import { Checkbox, Select } from '../../base/inputs.tsx';
+import type { Option } from '../../base/inputs.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 
@@ -39,7 +43,7 @@ function useProblem(path: string, within: boolean) {
   return { text: warning ? scenarioWarningText(context, warning) : null, isWrong: false };
 }
 
-export function useFieldValidation(path: string, within = false) {
+function useFieldValidation(path: string, within = false) {
   const { text, isWrong } = useProblem(path, within);
   const id = `${fieldId(path)}-wrong`;
   return {
@@ -57,7 +61,7 @@ export function useFieldValidation(path: string, within = false) {
   };
 }
 
-export function FieldFrame(props: {
+function FieldFrame(props: {
   readonly path: string;
   readonly wide?: boolean;
   readonly label: string;
@@ -73,63 +77,15 @@ export function FieldFrame(props: {
   );
 }
 
-export function NumberField({
-  path,
-  label,
-  unit,
-  optional = false,
-}: {
+interface FieldProps {
   readonly path: string;
   readonly label: string;
-  readonly unit: DisplayUnit;
   readonly optional?: boolean;
-}) {
-  const { editor } = useEditor();
-  const set = useSet();
-  const value = useValue(path);
-  const { aria, note } = useFieldValidation(path);
-  // The raw text while typing, so that "16." is not rewritten to "16".
-  const [typed, setTyped] = useState<string | null>(null);
-  const now = Number.isFinite(value) ? shownIn(unit, Number(value)) : '';
-  const goesOn = typed !== null && (typed === '' ? now === '' : parseInUnit(unit, typed) === value);
-  return (
-    <FieldFrame path={path} label={label} note={note}>
-      <input
-        id={fieldId(path)}
-        type="number"
-        step="any"
-        inputMode="decimal"
-        autoComplete="off"
-        required={!optional}
-        value={goesOn ? typed : now}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          // An emptied required field becomes NaN instead of being removed.
-          const none = optional ? undefined : Number.NaN;
-          set(path, target.value === '' ? none : parseInUnit(unit, target.value), true);
-        }}
-        onBlur={() => {
-          setTyped(null);
-          editor.leave();
-        }}
-        {...aria}
-      />
-    </FieldFrame>
-  );
 }
 
-export function EditorTextField({
-  path,
-  label,
-  optional = false,
-}: {
-  readonly path: string;
-  readonly label: string;
-  readonly optional?: boolean;
-}) {
+/** An input with its label and its validation message. Leaving it ends the undo step. */
+export function InputField({ path, label, ...input }: FieldProps & ComponentProps<'input'>) {
   const { editor } = useEditor();
-  const set = useSet();
-  const value = useValue(path);
   const { aria, note } = useFieldValidation(path);
   return (
     <FieldFrame path={path} label={label} note={note}>
@@ -138,14 +94,63 @@ export function EditorTextField({
         type="text"
         spellCheck={false}
         autoComplete="off"
-        value={typeof value === 'string' ? value : ''}
-        onChange={({ target }) => {
-          set(path, optional && target.value === '' ? undefined : target.value, true);
-        }}
         onBlur={editor.leave}
+        {...input}
         {...aria}
       />
     </FieldFrame>
+  );
+}
+
+export function NumberField({
+  path,
+  label,
+  unit,
+  optional,
+}: FieldProps & { readonly unit: DisplayUnit }) {
+  const { editor } = useEditor();
+  const set = useSet();
+  const value = useValue(path);
+  // The raw text while typing, so that "16." is not rewritten to "16".
+  const [typed, setTyped] = useState<string | null>(null);
+  const now = Number.isFinite(value) ? shownIn(unit, Number(value)) : '';
+  const goesOn = typed !== null && (typed === '' ? now === '' : parseInUnit(unit, typed) === value);
+  return (
+    <InputField
+      path={path}
+      label={label}
+      type="number"
+      step="any"
+      inputMode="decimal"
+
+      required={!optional}
+      value={goesOn ? typed : now}
+      onChange={({ target }) => {
+        setTyped(target.value);
+        // An emptied required field becomes NaN instead of being removed.
+        const none = optional ? undefined : Number.NaN;
+        set(path, target.value === '' ? none : parseInUnit(unit, target.value), true);
+      }}
+      onBlur={() => {
+        setTyped(null);
+        editor.leave();
+      }}
+    />
+  );
+}
+
+export function EditorTextField({ path, label, optional }: FieldProps) {
+  const set = useSet();
+  const value = useValue(path);
+  return (
+    <InputField
+      path={path}
+      label={label}
+      value={typeof value === 'string' ? value : ''}
+      onChange={({ target }) =>
+        set(path, optional && target.value === '' ? undefined : target.value, true)
+      }
+    />
   );
 }
 
@@ -160,37 +165,39 @@ export function NameField({
   const { editor, draft, says: messages } = useEditor();
   const path = namePath(draft, thing);
   const stray = useEditing(({ strays }) => strays.find((each) => isSameEntity(each.thing, thing)));
-  const { aria, note } = useFieldValidation(path);
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
     if (typed !== null) editor.rename(thing, typed);
     setTyped(null);
   };
   return (
-    <FieldFrame path={path} label={label ?? messages.name} note={note}>
-      <input
-        id={fieldId(path)}
-        type="text"
-        spellCheck={false}
-        autoComplete="off"
-        value={typed ?? stray?.text ?? thing.id}
-        onChange={({ target }) => setTyped(target.value)}
-        onBlur={commit}
-        onKeyDown={(event) => {
-          // Commit on Escape too: it closes the panel, and a removed input fires no blur event.
-          if (event.key === 'Enter' || event.key === 'Escape') commit();
-          // While the text is uncommitted, leave undo to the browser instead of the editor.
-          else if (typed !== null) event.stopPropagation();
-        }}
-        {...aria}
-      />
-    </FieldFrame>
+    <InputField
+      path={path}
+      label={label ?? messages.name}
+      value={typed ?? stray?.text ?? thing.id}
+      onChange={({ target }) => setTyped(target.value)}
+      onBlur={commit}
+      onKeyDown={(event) => {
+        // Commit on Escape too: it closes the panel, and a removed input fires no blur event.
+        if (event.key === 'Enter' || event.key === 'Escape') commit();
+        // While the text is uncommitted, leave undo to the browser instead of the editor.
+        else if (typed !== null) event.stopPropagation();
+      }}
+    />
   );
 }
 
-export interface Option {
-  readonly value: string;
-  readonly label: string;
+/** Options that show the names as they are. */
+export const plainOptions = (names: readonly string[]): Option[] =>
+  names.map((name) => [name, name]);
+
+/** Returns a function that makes options of sites, hosts, links or clients, under their display names. */
+export function useOptions(nameOf = placeName) {
+  const words = useMessages();
+  return (items: readonly (string | { readonly id: string })[]): Option[] =>
+    items
+      .map((item) => (typeof item === 'string' ? item : item.id))
+      .map((id) => [id, nameOf(words, id)]);
 }
 
 /** A select. A value that is not among the options is still shown, so that the user can see the error. */
@@ -210,26 +217,21 @@ export function ChoiceField(props: {
   const { aria, note } = useFieldValidation(props.path);
   const value =
     props.value ?? (typeof here === 'string' || typeof here === 'number' ? String(here) : '');
-  const known = props.options.some((option) => option.value === value);
+  const known = props.options.some(([each]) => each === value);
+  const options: readonly Option[] = known ? props.options : [[value, value], ...props.options];
   const choose = (chosen: string) => {
     if (props.onChoose) props.onChoose(chosen);
     else set(props.path, chosen === '' ? undefined : (props.read?.(chosen) ?? chosen));
   };
   return (
     <FieldFrame path={props.path} label={props.label} note={note} wide={props.wide === true}>
-      <select
+      <Select
         id={fieldId(props.path)}
         value={value}
-        onChange={({ target }) => choose(target.value)}
+        options={options}
+        onChange={choose}
         {...aria}
-      >
-        {!known && <option value={value}>{value}</option>}
-        {props.options.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.label}
-          </option>
-        ))}
-      </select>
+      />
     </FieldFrame>
   );
 }
@@ -238,15 +240,14 @@ export function CheckField({ path, label }: { readonly path: string; readonly la
   const set = useSet();
   const value = useValue(path);
   return (
-    <label className="choice edit-choice">
-      <input
-        id={fieldId(path)}
-        type="checkbox"
-        checked={value === true}
-        onChange={({ target }) => set(path, target.checked)}
-      />
+    <Checkbox
+      className="edit-choice"
+      id={fieldId(path)}
+      checked={value === true}
+      onChange={(checked) => set(path, checked)}
+    >
       {label}
-    </label>
+    </Checkbox>
   );
 }
 
@@ -262,15 +263,15 @@ export function PicksField(props: {
     <fieldset className="edit-picks" id={fieldId(props.path)} tabIndex={-1} {...described}>
       <legend>{props.label}</legend>
       <div className="edit-picks-row">
-        {props.options.map(({ value, label }) => (
-          <label key={value} className="choice edit-choice">
-            <input
-              type="checkbox"
-              checked={props.chosen.includes(value)}
-              onChange={() => props.onChoose(picked(props, value))}
-            />
+        {props.options.map(([value, label]) => (
+          <Checkbox
+            key={value}
+            className="edit-choice"
+            checked={props.chosen.includes(value)}
+            onChange={() => props.onChoose(picked(props, value))}
+          >
             {label}
-          </label>
+          </Checkbox>
         ))}
       </div>
       {note}
@@ -284,7 +285,7 @@ function picked(
   value: string,
 ): readonly string[] {
   if (chosen.includes(value)) return chosen.filter((each) => each !== value);
-  const rank = (each: string): number => options.findIndex((option) => option.value === each);
+  const rank = (each: string): number => options.findIndex(([option]) => option === each);
   const next = chosen.findIndex((each) => rank(each) > rank(value));
   return chosen.toSpliced(next < 0 ? chosen.length : next, 0, value);
 }

@@ -1,4 +1,4 @@
-import type { MouseEvent, ReactNode } from 'react';
+import type { MouseEvent, ReactNode, SyntheticEvent } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { count } from '../../../i18n/format.ts';
 import type { EditorMessages } from '../../../i18n/editor/en.ts';
@@ -6,6 +6,7 @@ import { useMessages } from '../../base/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { fieldId } from './fields.tsx';
 import { thingName } from '../../text/problem-text.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 
 type SectionName = keyof EditorMessages['sections'];
 
@@ -21,6 +22,16 @@ function ErrorCount({ n }: { readonly n: number }) {
   return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
 }
 
+/** Props of a `<details>` whose state the editor keeps, under `path`. */
+function useFold(path: string) {
+  const { editor } = useEditor();
+  const open = useEditing(({ unfolded }) => unfolded.has(path));
+  const onToggle = ({ target, currentTarget }: SyntheticEvent<HTMLDetailsElement>) => {
+    if (target === currentTarget) editor.unfold(path, currentTarget.open);
+  };
+  return { open, onToggle };
+}
+
 export function Section(props: {
   readonly name: SectionName;
   readonly count?: number;
@@ -28,24 +39,17 @@ export function Section(props: {
   readonly paths?: readonly string[];
   readonly children: ReactNode;
 }) {
-  const { editor, says: text } = useEditor();
-  const open = useEditing(({ unfolded }) => unfolded.has(props.name));
+  const { says: text } = useEditor();
+  const fold = useFold(props.name);
   const wrong = useErrorCount(props.paths ?? [props.name]);
   return (
-    <details
-      className="edit-section"
-      open={open}
-      onToggle={(event) => {
-        if (event.target === event.currentTarget)
-          editor.unfold(props.name, event.currentTarget.open);
-      }}
-    >
+    <details className="edit-section" {...fold}>
       <summary id={fieldId(props.name)}>
         <b>{text.sections[props.name]}</b>{' '}
         {props.count !== undefined && <span className="second">{count(props.count)}</span>}{' '}
         <ErrorCount n={wrong} />
       </summary>
-      {open && (
+      {fold.open && (
         <div className="edit-section-inside">
           <p className="second">{text.means[props.name]}</p>
           {props.children}
@@ -66,7 +70,7 @@ export function Item(props: {
 }) {
   const words = useMessages();
   const { editor, draft, says: text } = useEditor();
-  const open = useEditing(({ unfolded }) => unfolded.has(props.path));
+  const fold = useFold(props.path);
   const wrong = useErrorCount([props.path]);
   const thing = thingName(words, text, draft, `${props.path}.`);
   const remove = (event: MouseEvent<HTMLElement>) => {
@@ -77,24 +81,17 @@ export function Item(props: {
     section?.focus();
   };
   return (
-    <details
-      className="edit-item"
-      open={open}
-      onToggle={(event) => {
-        if (event.target === event.currentTarget)
-          editor.unfold(props.path, event.currentTarget.open);
-      }}
-    >
+    <details className="edit-item" {...fold}>
       <summary id={fieldId(props.path)}>
         <span>{props.title ?? thing}</span> <small>{props.detail}</small> <ErrorCount n={wrong} />
       </summary>
-      {open && (
+      {fold.open && (
         <fieldset className="edit-item-inside" aria-label={thing}>
           {props.children}
           {props.without && (
-            <button type="button" className="button quiet edit-remove" onClick={remove}>
+            <QuietButton className="edit-remove" onClick={remove}>
               {text.remove({ what: thing })}
-            </button>
+            </QuietButton>
           )}
         </fieldset>
       )}
@@ -108,13 +105,8 @@ export function AddButton(props: {
   readonly onAdd: () => void;
 }) {
   return (
-    <button
-      type="button"
-      className="button quiet edit-new"
-      disabled={props.disabled === true}
-      onClick={props.onAdd}
-    >
+    <QuietButton className="edit-new" disabled={props.disabled === true} onClick={props.onAdd}>
       {props.label}
-    </button>
+    </QuietButton>
   );
 }

@@ -7,6 +7,8 @@ import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { shortTimes } from '../../text/units.ts';
+import { LinkButton } from '../../base/buttons.tsx';
+import { Checkbox } from '../../base/inputs.tsx';
 
 const NUMBERS = {
   constant: ['micros'],
@@ -34,7 +36,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
         wide
         path={`${path}.kind`}
         label={text.fields.kind}
-        options={kinds.map((value) => ({ value, label: text.latencies[value] }))}
+        options={kinds.map((value) => [value, text.latencies[value]])}
         onChoose={(kind) => set(path, latencyAs(kind as LatencySpec['kind'], latency))}
       />
       {NUMBERS[latency.kind].map((name) => (
@@ -73,13 +75,9 @@ function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }
             />
             <LatencyField path={`${path}.parts.${i}.of`} label={text.partTakes} />
             {parts.length > 1 && (
-              <button
-                type="button"
-                className="link"
-                onClick={() => set(`${path}.parts`, parts.toSpliced(i, 1))}
-              >
+              <LinkButton onClick={() => set(`${path}.parts`, parts.toSpliced(i, 1))}>
                 {text.remove({ what: text.things.part({ name: count(i + 1) }) })}
-              </button>
+              </LinkButton>
             )}
           </fieldset>
         );
@@ -119,14 +117,13 @@ export function OptionalLatency(props: {
   const on = useValue(props.path) !== undefined;
   return (
     <>
-      <label className="choice edit-choice">
-        <input
-          type="checkbox"
-          checked={on}
-          onChange={() => set(props.path, on ? undefined : props.usual)}
-        />
+      <Checkbox
+        className="edit-choice"
+        checked={on}
+        onChange={() => set(props.path, on ? undefined : props.usual)}
+      >
         {props.asks}
-      </label>
+      </Checkbox>
       {on && <LatencyField path={props.path} label={props.label} />}
     </>
   );

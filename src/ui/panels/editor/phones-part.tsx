@@ -3,11 +3,20 @@ import { freshId, removeEntity } from '../../../store/editor/edits.ts';
 import { withServiceOf } from '../../../store/editor/services.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
+import { Checkbox } from '../../base/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
-import { ChoiceField, NameField, NumberField, PicksField, useSet } from './fields.tsx';
+import {
+  ChoiceField,
+  NameField,
+  NumberField,
+  PicksField,
+  plainOptions,
+  useOptions,
+  useSet,
+} from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import { LatencyField } from './latency-field.tsx';
-import { useAppend, usePlaceOptions } from './topology-sections.tsx';
+import { useAppend } from './topology-sections.tsx';
 
 export function ClientsSection() {
   const words = useMessages();
@@ -54,9 +63,8 @@ export function ClientsSection() {
 }
 
 function Client({ index, client }: { readonly index: number; readonly client: ClientSettings }) {
-  const words = useMessages();
   const { editor, draft } = useEditor();
-  const places = usePlaceOptions();
+  const places = useOptions();
   const path = `clients.${index}`;
   const text = useMessagesAt(path);
   const service = draft.services[client.service];
@@ -65,32 +73,26 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   return (
     <>
       <NameField thing={{ what: 'client', id: client.id }} />
-      <ChoiceField path={`${path}.site`} label={text.fields.site} options={places} />
+      <ChoiceField path={`${path}.site`} label={text.fields.site} options={places(draft.sites)} />
       {services.length > 1 && (
         <ChoiceField
           path={`${path}.service`}
           label={text.fields.service}
-          options={services.map((value) => ({ value, label: value }))}
+          options={plainOptions(services)}
           onChoose={(next) => editor.edit(null, (now) => withServiceOf(now, client.id, next))}
         />
       )}
       <ChoiceField
         path={`${path}.host`}
         label={text.fields.host}
-        options={(service?.hosts ?? []).map((value) => ({
-          value,
-          label: placeName(words, value),
-        }))}
+        options={places(service?.hosts ?? [])}
       />
       <WorkloadFields path={path} client={client} keys={keys} />
       {!client.workload && (
         <ChoiceField
           path={`${path}.key`}
           label={text.fields.key}
-          options={[
-            { value: '', label: text.noKey },
-            ...keys.map((value) => ({ value, label: value })),
-          ]}
+          options={[['', text.noKey], ...plainOptions(keys)]}
         />
       )}
       <LatencyField path={`${path}.access`} label={text.fields.access} />
@@ -133,21 +135,20 @@ function WorkloadFields(props: {
   };
   return (
     <>
-      <label className="choice edit-choice">
-        <input
-          type="checkbox"
-          checked={workload !== undefined}
-          disabled={keys.length === 0}
-          onChange={({ target }) => switched(target.checked)}
-        />
+      <Checkbox
+        className="edit-choice"
+        checked={workload !== undefined}
+        disabled={keys.length === 0}
+        onChange={switched}
+      >
         {text.byItself}
-      </label>
+      </Checkbox>
       {workload && (
         <>
           <PicksField
             path={`${path}.keys`}
             label={text.fields.key}
-            options={keys.map((value) => ({ value, label: value }))}
+            options={plainOptions(keys)}
             chosen={workload.keys}
             onChoose={choose}
           />

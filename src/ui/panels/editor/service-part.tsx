@@ -4,11 +4,18 @@ import { withHosts, withoutService, withoutWallet } from '../../../store/editor/
 import { CONSISTENCY_LEVEL_NAMES } from '../../../engine/index.ts';
 import { SERVICE_MODES } from '../../../engine/internal.ts';
 import { hasLevels } from '../../../store/run/main-service.ts';
-import { placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
+import { LinkButton } from '../../base/buttons.tsx';
+import type { Option } from '../../base/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
-import { CheckField, ChoiceField, NameField, NumberField, PicksField } from './fields.tsx';
-import type { Option } from './fields.tsx';
+import {
+  CheckField,
+  ChoiceField,
+  NameField,
+  NumberField,
+  PicksField,
+  useOptions,
+} from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 
 export function Services() {
@@ -47,6 +54,7 @@ export function Services() {
 function Service({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
   const words = useMessages();
   const { editor, draft, says: text } = useEditor();
+  const places = useOptions();
   const path = `services.${id}`;
   return (
     <>
@@ -55,13 +63,13 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         wide
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={SERVICE_MODES.map((value) => ({ value, label: words.rules[value].choice }))}
+        options={SERVICE_MODES.map((value) => [value, words.rules[value].choice])}
       />
       <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
       <PicksField
         path={`${path}.hosts`}
         label={text.fields.hosts}
-        options={draft.hosts.map((host) => ({ value: host.id, label: placeName(words, host.id) }))}
+        options={places(draft.hosts)}
         chosen={settings.hosts}
         onChoose={(hosts) => editor.edit(null, (now) => withHosts(now, id, hosts))}
       />
@@ -85,29 +93,24 @@ function QuorumFields({
   readonly settings: ServiceSettings;
 }) {
   const text = useMessagesAt(path);
-  const usual: Option = { value: '', label: text.levels.usual };
-  const levels: Option[] = [
-    usual,
-    ...CONSISTENCY_LEVEL_NAMES.map((value) => ({ value, label: text.levels[value] })),
-    ...settings.hosts.map((_, i) => ({
-      value: String(i + 1),
-      label: text.levels.exactly({ n: i + 1 }),
-    })),
+  const named = <T extends string>(names: readonly T[], labels: Record<T, string>): Option[] => [
+    ['', text.levels.usual],
+    ...names.map((name): Option => [name, labels[name]]),
+  ];
+  const levels = [
+    ...named(CONSISTENCY_LEVEL_NAMES, text.levels),
+    ...settings.hosts.map((_, i): Option => [String(i + 1), text.levels.exactly({ n: i + 1 })]),
   ];
   const read = (value: string) => (/^\d+$/.test(value) ? Number(value) : value);
-  const perRegion = settings.dynamo?.perRegion !== undefined;
+  const copies = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
   return (
     <>
-      {perRegion ? (
-        <NumberField
-          path={`${path}.dynamo.perRegion`}
-          label={text.fields.perRegion}
-          unit="none"
-          optional
-        />
-      ) : (
-        <NumberField path={`${path}.dynamo.n`} label={text.fields.n} unit="none" optional />
-      )}
+      <NumberField
+        path={`${path}.dynamo.${copies}`}
+        label={text.fields[copies]}
+        unit="none"
+        optional
+      />
       {(['write', 'read'] as const).map((each) => (
         <ChoiceField
           key={each}
@@ -120,24 +123,12 @@ function QuorumFields({
       <ChoiceField
         path={`${path}.quorum`}
         label={text.fields.quorum}
-        options={[
-          usual,
-          ...(['strict', 'sloppy'] as const).map((value) => ({
-            value,
-            label: text.quorums[value],
-          })),
-        ]}
+        options={named(['strict', 'sloppy'], text.quorums)}
       />
       <ChoiceField
         path={`${path}.readRepair`}
         label={text.fields.readRepair}
-        options={[
-          usual,
-          ...(['off', 'async', 'blocking'] as const).map((value) => ({
-            value,
-            label: text.repairs[value],
-          })),
-        ]}
+        options={named(['off', 'async', 'blocking'], text.repairs)}
       />
     </>
   );
@@ -173,13 +164,9 @@ function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
     <div className="edit-row">
       <NameField thing={{ what: 'wallet', id: name, service: id }} label={text.fields.key} />
       <NumberField path={path} label={text.fields.initial} unit="none" />
-      <button
-        type="button"
-        className="link"
-        onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}
-      >
+      <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
         {text.remove({ what: text.things.wallet({ name }) })}
-      </button>
+      </LinkButton>
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { placeName } from '../../../i18n/names.ts';
 import { isAcrossIndia } from '../../text/map-choice.ts';
 import { AS_BUTTON } from '../../map/roles.ts';
 import { useMessages } from '../../base/context.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 import { useEditor } from './context.ts';
 import {
   MAP,
@@ -154,9 +155,7 @@ export function SiteMap() {
         })}
       </svg>
       <div className="edit-map-foot">
-        <button type="button" className="link" onClick={showAll}>
-          {text.map.whole}
-        </button>
+        <LinkButton onClick={showAll}>{text.map.whole}</LinkButton>
         <output className="second">{announcement}</output>
       </div>
     </div>

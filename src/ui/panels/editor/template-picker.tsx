@@ -10,6 +10,9 @@ import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { loadTexts } from '../../base/load-system.ts';
+import { QuietButton } from '../../base/buttons.tsx';
+import { Select } from '../../base/inputs.tsx';
+import type { Option } from '../../base/inputs.tsx';
 import { useEditor } from './context.ts';
 
 export function DraftTemplatePicker() {
@@ -17,6 +20,10 @@ export function DraftTemplatePicker() {
   const texts = useLazy(loadTexts);
   const { editor, says: text } = useEditor();
   const [chosen, setChosen] = useState('running');
+  const templates = [
+    ...(['running', 'small', 'cities'] as const).map((id): Option => [id, text.begin[id]]),
+    ...BUILT_IN_NAMES.map((name): Option => [name, texts?.[name]?.['name'] ?? name]),
+  ];
   const begin = () => {
     const { run } = app.store.getState();
     const made: Readonly<Record<string, () => Scenario | null>> = {
@@ -32,20 +39,9 @@ export function DraftTemplatePicker() {
       <div className="edit-add">
         <label className="field edit-field">
           {text.begin.label}
-          <select value={chosen} onChange={({ target }) => setChosen(target.value)}>
-            <option value="running">{text.begin.running}</option>
-            <option value="small">{text.begin.small}</option>
-            <option value="cities">{text.begin.cities}</option>
-            {BUILT_IN_NAMES.map((name) => (
-              <option key={name} value={name}>
-                {texts?.[name]?.['name'] ?? name}
-              </option>
-            ))}
-          </select>
+          <Select value={chosen} options={templates} onChange={setChosen} />
         </label>
-        <button type="button" className="button quiet" onClick={begin}>
-          {text.begin.open}
-        </button>
+        <QuietButton onClick={begin}>{text.begin.open}</QuietButton>
       </div>
       <p className="second">{text.begin.undoHelps}</p>
     </>

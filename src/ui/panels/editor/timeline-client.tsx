@@ -8,11 +8,18 @@ import {
   datatypeActions,
 } from '../../../store/editor/services.ts';
 import type { EditorMessages } from '../../../i18n/editor/en.ts';
-import { personName, placeName } from '../../../i18n/names.ts';
-import { useMessages } from '../../base/context.ts';
+import { personName } from '../../../i18n/names.ts';
 import { requestVerb } from '../../text/phone-text.ts';
+import type { Option } from '../../base/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
-import { ChoiceField, NumberField, EditorTextField, useSet } from './fields.tsx';
+import {
+  ChoiceField,
+  EditorTextField,
+  NumberField,
+  plainOptions,
+  useOptions,
+  useSet,
+} from './fields.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
@@ -29,7 +36,7 @@ export function ClientInterventionFields({
   readonly path: string;
   readonly act: Of<'move' | 'invoke' | 'answer'>;
 }) {
-  const words = useMessages();
+  const [people, places] = [useOptions(personName), useOptions()];
   const { editor, draft, says: text } = useEditor();
   const client = draft.clients.find(({ id }) => id === act.client);
   const service = client && draft.services[client.service];
@@ -44,17 +51,14 @@ export function ClientInterventionFields({
       <ChoiceField
         path={`${path}.client`}
         label={text.fields.client}
-        options={draft.clients.map(({ id }) => ({ value: id, label: personName(words, id) }))}
+        options={people(draft.clients)}
         onChoose={choose}
       />
       {act.kind === 'move' && (
         <ChoiceField
           path={`${path}.host`}
           label={text.fields.host}
-          options={(service?.hosts ?? []).map((value) => ({
-            value,
-            label: placeName(words, value),
-          }))}
+          options={places(service?.hosts ?? [])}
         />
       )}
       {act.kind === 'invoke' && service && (
@@ -78,6 +82,7 @@ function RequestFields(props: {
   const { key } = act.act;
   const change = act.act.kind === 'change' ? act.act.change : null;
   const amounts = change !== null && change.kind !== 'act';
+  const keys = plainOptions(Object.keys(service.initial));
   const forms = datatypeActions(service, key);
   const own = change?.kind === 'act' ? change.name : null;
   const requestKinds = [
@@ -101,18 +106,15 @@ function RequestFields(props: {
         label={text.fields.change}
         value={own === null ? requestKindOf(act) : customOptionValue(own)}
         options={[
-          ...requestKinds.map((value) => ({ value, label: text.asks[value] })),
-          ...forms.map(({ name }) => ({
-            value: customOptionValue(name),
-            label: ownName(text, name),
-          })),
+          ...requestKinds.map((value): Option => [value, text.asks[value]]),
+          ...forms.map(({ name }): Option => [customOptionValue(name), ownName(text, name)]),
         ]}
         onChoose={choose}
       />
       <ChoiceField
         path={`${path}.key`}
         label={text.fields.key}
-        options={Object.keys(service.initial).map((value) => ({ value, label: value }))}
+        options={keys}
         onChoose={(next) => set(path, retargetRequest(service, act.act, next))}
       />
       {amounts && (
@@ -124,10 +126,7 @@ function RequestFields(props: {
         .map(({ name, is }) => {
           const label = name === 'amount' ? text.fields.amount : text.ownFields[is];
           const field = { path: `${path}.change.fields.${name}`, label };
-          if (is === 'key') {
-            const options = Object.keys(service.initial).map((value) => ({ value, label: value }));
-            return <ChoiceField key={name} {...field} options={options} />;
-          }
+          if (is === 'key') return <ChoiceField key={name} {...field} options={keys} />;
           return is === 'text' ? (
             <EditorTextField key={name} {...field} />
           ) : (

@@ -8,9 +8,18 @@ import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { fibreName, personName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { wordsAt } from '../../text/words-at.ts';
+import { LinkButton } from '../../base/buttons.tsx';
+import type { Option } from '../../base/inputs.tsx';
 import { useEditor } from './context.ts';
-import { ChoiceField, NumberField, PicksField, useSet } from './fields.tsx';
-import type { Option } from './fields.tsx';
+import { CablesField } from './cuts-part.tsx';
+import {
+  ChoiceField,
+  NumberField,
+  PicksField,
+  plainOptions,
+  useOptions,
+  useSet,
+} from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import {
   EDITOR_INTERVENTION_KINDS,
@@ -93,7 +102,7 @@ function InterventionFields({
       <ChoiceField
         path={`${path}.kind`}
         label={text.fields.act}
-        options={kinds.map((value) => ({ value, label: text.acts[value] }))}
+        options={kinds.map((value) => [value, text.acts[value]])}
         onChoose={choose}
       />
       <KindFields path={path} act={act} />
@@ -106,11 +115,11 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
   switch (act.kind) {
     case 'cut':
     case 'heal':
-      return <Cables path={path} act={act} />;
+      return <CablesField path={path} of={act} />;
     case 'storm':
       return (
         <>
-          <Cables path={path} act={act} />
+          <CablesField path={path} of={act} />
           <NumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
         </>
       );
@@ -149,7 +158,7 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
         <ChoiceField
           path={`${path}.deed`}
           label={text.deeds.label}
-          options={MESSAGE_ACTIONS.map((action) => ({ value: action, label: text.deeds[action] }))}
+          options={MESSAGE_ACTIONS.map((action) => [action, text.deeds[action]])}
         />
       );
   }
@@ -157,44 +166,23 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
 
 const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
-function Cables({
-  path,
-  act,
-}: {
-  readonly path: string;
-  readonly act: Of<'cut' | 'heal' | 'storm'>;
-}) {
-  const words = useMessages();
+function Machine({ path }: { readonly path: string }) {
   const { draft, says: text } = useEditor();
-  const set = useSet();
-  const where = act.kind === 'cut' ? act.where : undefined;
+  const hosts = useOptions()(draft.hosts);
+  return <ChoiceField path={`${path}.host`} label={text.fields.host} options={hosts} />;
+}
+
+function ServiceField(props: { readonly path: string; readonly onChoose?: (id: string) => void }) {
+  const { draft, says: text } = useEditor();
+  const options = plainOptions(Object.keys(draft.services));
   return (
-    <PicksField
-      path={`${path}.fibres`}
-      label={text.fields.fibres}
-      options={draft.fibres.map(({ id }) => ({ value: id, label: fibreName(words, id) }))}
-      chosen={act.fibres}
-      onChoose={(fibres) => {
-        // Links already in the cut keep the point at which they are cut; a newly added link is cut in the middle
-        // (500 per mille).
-        const marks = where && {
-          where: fibres.map((id) => where[act.fibres.indexOf(id)] ?? 500),
-        };
-        set(path, { ...act, fibres, ...marks });
-      }}
+    <ChoiceField
+      {...props}
+      path={`${props.path}.service`}
+      label={text.fields.service}
+      options={options}
     />
   );
-}
-
-function useHostOptions(): Option[] {
-  const words = useMessages();
-  const { draft } = useEditor();
-  return draft.hosts.map(({ id }) => ({ value: id, label: placeName(words, id) }));
-}
-
-function Machine({ path }: { readonly path: string }) {
-  const { says: text } = useEditor();
-  return <ChoiceField path={`${path}.host`} label={text.fields.host} options={useHostOptions()} />;
 }
 
 function Pairs({
@@ -207,7 +195,7 @@ function Pairs({
   const words = useMessages();
   const { draft, says: text } = useEditor();
   const set = useSet();
-  const hosts = useHostOptions();
+  const hosts = useOptions()(draft.hosts);
   const free = freePair(
     draft.hosts.map(({ id }) => id),
     pairs,
@@ -220,17 +208,13 @@ function Pairs({
           <ChoiceField path={`${path}.pairs.${i}.0`} label={text.fields.from} options={hosts} />
           <ChoiceField path={`${path}.pairs.${i}.1`} label={text.fields.to} options={hosts} />
           {pairs.length > 1 && (
-            <button
-              type="button"
-              className="link"
-              onClick={() => set(`${path}.pairs`, pairs.toSpliced(i, 1))}
-            >
+            <LinkButton onClick={() => set(`${path}.pairs`, pairs.toSpliced(i, 1))}>
               {text.remove({
                 what: text.things.way({
                   name: `${placeName(words, from)} → ${placeName(words, to)}`,
                 }),
               })}
-            </button>
+            </LinkButton>
           )}
         </div>
       ))}
@@ -270,12 +254,10 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
   const { draft, says: text } = useEditor();
   const set = useSet();
   const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
-    ids.map(({ id }) => ({
-      value: setPath({ what, id }),
-      label: text.sets[what]({
-        name: what === 'disk' ? placeName(words, id) : fibreName(words, id),
-      }),
-    }));
+    ids.map(({ id }) => [
+      setPath({ what, id }),
+      text.sets[what]({ name: (what === 'disk' ? placeName : fibreName)(words, id) }),
+    ]);
   const target = parseSetPath(act.path);
   const choose = (chosen: string) => {
     const next = parseSetPath(chosen);
@@ -307,24 +289,18 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
 }
 
 function Members({ path, act }: { readonly path: string; readonly act: Of<'members'> }) {
-  const words = useMessages();
   const { draft, says: text } = useEditor();
   const set = useSet();
-  const hosts = draft.services[act.service]?.hosts ?? [];
+  const hosts = useOptions()(draft.services[act.service]?.hosts ?? []);
   const choose = (service: string) =>
     set(path, { ...act, service, hosts: [...(draft.services[service]?.hosts ?? [])] });
   return (
     <>
-      <ChoiceField
-        path={`${path}.service`}
-        label={text.fields.service}
-        options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
-        onChoose={choose}
-      />
+      <ServiceField path={path} onChoose={choose} />
       <PicksField
         path={`${path}.hosts`}
         label={text.fields.deciders}
-        options={hosts.map((value) => ({ value, label: placeName(words, value) }))}
+        options={hosts}
         chosen={act.hosts}
         onChoose={(chosen) => set(`${path}.hosts`, [...chosen])}
       />
@@ -339,18 +315,15 @@ function NewLeader({
   readonly path: string;
   readonly act: Of<'transfer' | 'takeover'>;
 }) {
-  const words = useMessages();
   const { draft, says: text } = useEditor();
   const set = useSet();
   const { hosts: voters = [], ...rest } = act;
   const hostsOf = (service: string) => draft.services[service]?.hosts ?? [];
-  const options = hostsOf(act.service).map((value) => ({ value, label: placeName(words, value) }));
+  const options = useOptions()(hostsOf(act.service));
   return (
     <>
-      <ChoiceField
-        path={`${path}.service`}
-        label={text.fields.service}
-        options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
+      <ServiceField
+        path={path}
         onChoose={(service) => set(path, { ...rest, service, host: hostsOf(service)[0] })}
       />
       <ChoiceField path={`${path}.host`} label={text.fields.host} options={options} />
@@ -370,18 +343,15 @@ function NewLeader({
 
 function Switch({ path }: { readonly path: string }) {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { says: text } = useEditor();
   return (
     <>
-      <ChoiceField
-        path={`${path}.service`}
-        label={text.fields.service}
-        options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
-      />
+      {' '}
+      <ServiceField path={path} />
       <ChoiceField
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={MODES.map((value) => ({ value, label: words.rules[value].choice }))}
+        options={MODES.map((value) => [value, words.rules[value].choice])}
       />
     </>
   );

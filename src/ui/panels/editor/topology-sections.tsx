@@ -7,18 +7,12 @@ import { shortTime, span } from '../../../i18n/format.ts';
 import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { fibreName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
+import { Select } from '../../base/inputs.tsx';
 import { useEditor } from './context.ts';
-import { ChoiceField, NameField, NumberField, EditorTextField } from './fields.tsx';
-import type { Option } from './fields.tsx';
+import { ChoiceField, EditorTextField, NameField, NumberField, useOptions } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import { LatencyField, OptionalLatency } from './latency-field.tsx';
 import { SiteMap } from './site-map.tsx';
-
-export function usePlaceOptions(): Option[] {
-  const words = useMessages();
-  const { draft } = useEditor();
-  return draft.sites.map(({ id }) => ({ value: id, label: placeName(words, id) }));
-}
 
 /** Returns a function that appends an item to a list, expands it and focuses it. */
 export function useAppend(): <
@@ -42,6 +36,7 @@ export function Sites() {
   const words = useMessages();
   const { draft, says: text } = useEditor();
   const append = useAppend();
+  const places = useOptions();
   const [chosen, setChosen] = useState(OWN);
   const here = new Set(draft.sites.map(({ id }) => id));
   const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !here.has(id));
@@ -73,14 +68,11 @@ export function Sites() {
       <div className="edit-add">
         <label className="field edit-field">
           {text.add.which}
-          <select value={chosen} onChange={({ target }) => setChosen(target.value)}>
-            <option value={OWN}>{text.add.own}</option>
-            {known.map(({ id }) => (
-              <option key={id} value={id}>
-                {placeName(words, id)}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={chosen}
+            options={[[OWN, text.add.own], ...places(known)]}
+            onChange={setChosen}
+          />
         </label>
         <AddButton label={text.add.site} onAdd={add} />
       </div>
@@ -122,12 +114,9 @@ export function Fibres() {
   const words = useMessages();
   const { draft, says: text } = useEditor();
   const append = useAppend();
-  const places = usePlaceOptions();
+  const places = useOptions()(draft.sites);
   const ends = unjoined(draft);
-  const add = () => {
-    if (!ends) return;
-    append('fibres', defaultLink(draft, ...ends));
-  };
+  const add = () => ends && append('fibres', defaultLink(draft, ...ends));
   return (
     <Section name="fibres" count={draft.fibres.length} paths={['fibres', 'paths']}>
       {draft.fibres.length === 0 && <p>{text.empty}</p>}
@@ -178,7 +167,7 @@ export function Hosts() {
   const words = useMessages();
   const { draft, says: text } = useEditor();
   const append = useAppend();
-  const places = usePlaceOptions();
+  const places = useOptions()(draft.sites);
   const free = draft.sites.findLast(({ id }) => !draft.hosts.some(({ site }) => site === id));
   const at = (free ?? draft.sites[0])?.id;
   const add = () => {

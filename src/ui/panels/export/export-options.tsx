@@ -9,6 +9,7 @@ import { saveFile } from '../../base/save-file.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { csvOf, mergeTables } from '../../../report/csv.ts';
 import type { Table } from '../../../report/csv.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 import { bySecond, totals } from './metrics.ts';
 import type { MetricsExportSource } from './metrics.ts';
 import { headingOf, pngPicture, svgPicture } from './picture.ts';
@@ -76,34 +77,32 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
       </summary>
       {failed && <p role="alert">{keep.failed}</p>}
       <ExportGroup title={keep.picture} means={keep.pictureMeans}>
-        <ExportButton onPress={save('png', async () => pngPicture(await svg()))}>
+        <QuietButton onClick={save('png', async () => pngPicture(await svg()))}>
           {keep.png}
-        </ExportButton>
-        <ExportButton
-          onPress={save('svg', async () => new Blob([await svg()], { type: 'image/svg+xml' }))}
+        </QuietButton>
+        <QuietButton
+          onClick={save('svg', async () => new Blob([await svg()], { type: 'image/svg+xml' }))}
         >
           {keep.svg}
-        </ExportButton>
+        </QuietButton>
       </ExportGroup>
       <ExportGroup title={keep.numbers} means={keep.numbersMean({ at })}>
-        <ExportButton onPress={save('csv', () => table('system', totals))}>
+        <QuietButton onClick={save('csv', () => table('system', totals))}>
           {keep.totals}
-        </ExportButton>
-        <ExportButton
-          onPress={save('by-second.csv', () =>
+        </QuietButton>
+        <QuietButton
+          onClick={save('by-second.csv', () =>
             table(keep.system, (source) => bySecond(source, text)),
           )}
         >
           {keep.bySecond}
-        </ExportButton>
+        </QuietButton>
       </ExportGroup>
       <ExportGroup title={keep.run} means={keep.runMeans}>
-        <ExportButton onPress={save('json', run)}>{keep.file}</ExportButton>
+        <QuietButton onClick={save('json', run)}>{keep.file}</QuietButton>
       </ExportGroup>
       <ExportGroup title={keep.history} means={keep.historyMeans}>
-        <ExportButton onPress={() => actions.openPanel('histories')}>
-          {keep.openHistory}
-        </ExportButton>
+        <QuietButton onClick={() => actions.openPanel('histories')}>{keep.openHistory}</QuietButton>
       </ExportGroup>
     </details>
   );
@@ -120,13 +119,5 @@ function ExportGroup(props: {
       <small>{props.means}</small>
       <div className="panel-buttons">{props.children}</div>
     </section>
-  );
-}
-
-function ExportButton(props: { readonly onPress: () => void; readonly children: string }) {
-  return (
-    <button type="button" className="button quiet" onClick={props.onPress}>
-      {props.children}
-    </button>
   );
 }

@@ -8,6 +8,7 @@ import { groupHostPairs } from './group-pairs.ts';
 import { describeHostPairs } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
 import { useActions } from '../../base/context.ts';
+import { ToggleButton } from '../../base/buttons.tsx';
 
 interface ActiveFault {
   readonly key: string;
@@ -51,31 +52,23 @@ function ofCables({
     const { now } = text;
     const fault = slice.faults.fibres[id];
     const found: ActiveFault[] = [];
+    const add = (kind: string, what: string, how: string, end: ActiveFault['end']): void => {
+      found.push({ key: `${kind} ${id}`, what, how, end });
+    };
     if (slice.cuts[id] !== undefined) {
-      const end: UntimedIntervention = { kind: 'heal', fibres: [id] };
-      found.push({ key: `cut ${id}`, what: now.cut({ cable }), how: text.cable.repair, end });
+      add('cut', now.cut({ cable }), text.cable.repair, { kind: 'heal', fibres: [id] });
     }
     if (fault && fault.loss !== usual) {
       const what = now.loss({ cable, share: fault.loss });
-      found.push({
-        key: `loss ${id}`,
-        what,
-        how: now.asUsual,
-        end: setIntervention('loss', id, usual),
-      });
+      add('loss', what, now.asUsual, setIntervention('loss', id, usual));
     }
     if (fault && fault.extra > 0) {
       const what = now.extra({ cable, by: fault.extra });
-      found.push({
-        key: `extra ${id}`,
-        what,
-        how: now.asUsual,
-        end: setIntervention('extra', id, 0),
-      });
+      add('extra', what, now.asUsual, setIntervention('extra', id, 0));
     }
     if (fault && fault.stormUntil !== null) {
       const what = now.storm({ cable, left: Math.max(0, fault.stormUntil - slice.time) });
-      found.push({ key: `storm ${id}`, what, how: '', end: null });
+      add('storm', what, '', null);
     }
     return found;
   });
@@ -149,14 +142,9 @@ export function ActiveFaults({ breaking }: { readonly breaking: FaultPanelContex
           <li key={key}>
             <span>{what}</span>
             {end && (
-              <button
-                type="button"
-                className="toggle"
-                aria-label={text.now.end({ what, how })}
-                onClick={() => endFault(end)}
-              >
+              <ToggleButton aria-label={text.now.end({ what, how })} onClick={() => endFault(end)}>
                 {how}
-              </button>
+              </ToggleButton>
             )}
           </li>
         ))}

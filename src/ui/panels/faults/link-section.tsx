@@ -8,6 +8,7 @@ import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { Presets } from './presets.tsx';
 import { capital } from '../../text/fault-text-context.ts';
+import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
@@ -31,10 +32,7 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
     <>
       <RadioTiles
         legend={text.cable.which}
-        options={scenario.fibres.map(({ id }) => ({
-          value: id,
-          label: capital(fibreName(words, id)),
-        }))}
+        options={scenario.fibres.map(({ id }) => [id, capital(fibreName(words, id))])}
         chosen={fibre.id}
         onChoose={(chosen) => screen.setState({ aim: { ...aim, fibre: chosen } })}
       />
@@ -72,10 +70,7 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
         means={scenario.transport === 'datagram' ? text.cable.goneMeans : text.cable.lossMeans}
         presets={[...new Set([usual, ...LOSSES])]
           .filter((of) => of >= usual)
-          .map((of) => ({
-            value: of,
-            label: of === usual ? text.cable.lossUsual : share(of),
-          }))}
+          .map((of) => [of, of === usual ? text.cable.lossUsual : share(of)])}
         now={loss}
         by={text.cable.lossBy}
         set={text.set}
@@ -88,10 +83,7 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
         key={`extra ${fibre.id}`}
         legend={text.cable.extra}
         means=""
-        presets={DELAYS.map((by) => ({
-          value: by,
-          label: by === 0 ? text.cable.extraUsual : `+${amount(by)}`,
-        }))}
+        presets={DELAYS.map((by) => [by, by === 0 ? text.cable.extraUsual : `+${amount(by)}`])}
         now={extra}
         by={text.cable.extraBy}
         set={text.set}
@@ -139,14 +131,12 @@ function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
             return (
               <tr key={id}>
                 <th scope="row">
-                  <button
-                    type="button"
-                    className="link"
+                  <LinkButton
                     aria-label={text.cable.choose({ cable: fibreName(words, id) })}
                     onClick={() => screen.setState({ aim: { ...aim, fibre: id } })}
                   >
                     {capital(fibreName(words, id))}
-                  </button>
+                  </LinkButton>
                   <small>
                     {placeName(words, a)}–{placeName(words, b)}
                   </small>
@@ -158,9 +148,7 @@ function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
                 <td className="right">{duration(crossingNow(each, fault))}</td>
                 <td className="right">{share(losingNow(each, fault))}</td>
                 <td className="right">
-                  <button
-                    type="button"
-                    className="toggle"
+                  <ToggleButton
                     aria-label={
                       isCut
                         ? words.map.repairCable({ cable: context.cableOf(id) })
@@ -169,7 +157,7 @@ function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
                     onClick={() => (isCut ? actions.heal([id]) : actions.cut([id]))}
                   >
                     {isCut ? text.cable.repair : text.cable.cut}
-                  </button>
+                  </ToggleButton>
                 </td>
               </tr>
             );

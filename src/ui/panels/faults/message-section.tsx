@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { inFlightMessages } from '../../../store/run/in-flight.ts';
 import type { Frame } from '../../../store/state/app.ts';
 import { useShell } from '../../base/context.ts';
+import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
 import { flightText, messageActions } from './message-actions.ts';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
@@ -21,9 +22,7 @@ export function MessageFaultsSection({ breaking }: { readonly breaking: FaultPan
       {frame ? (
         <Messages breaking={breaking} frame={frame} />
       ) : (
-        <button type="button" className="toggle" onClick={() => app.actions.play(false)}>
-          {text.pause}
-        </button>
+        <ToggleButton onClick={() => app.actions.play(false)}>{text.pause}</ToggleButton>
       )}
     </>
   );
@@ -54,24 +53,19 @@ function Messages({
     <>
       <RadioTiles
         legend={text.list}
-        options={shown.map((one) => ({
-          value: one.id,
-          label: flightText(context, one, slice.operations),
-        }))}
+        options={shown.map((one) => [one.id, flightText(context, one, slice.operations)])}
         chosen={flight?.id ?? null}
         onChoose={setChosen}
       />
       {rest > 0 && !all && (
-        <button type="button" className="link" onClick={() => setAll(true)}>
-          {text.rest({ messages: rest })}
-        </button>
+        <LinkButton onClick={() => setAll(true)}>{text.rest({ messages: rest })}</LinkButton>
       )}
       <div className="break-row">
         {actions.map(({ label, act }) => (
-          <button
+          <ToggleButton
             key={label}
-            type="button"
-            className="toggle break-deed"
+
+            className="break-deed"
             aria-disabled={!flight}
             data-idle={flight ? undefined : ''}
             onClick={() => {
@@ -81,7 +75,7 @@ function Messages({
             }}
           >
             {label}
-          </button>
+          </ToggleButton>
         ))}
       </div>
     </>

@@ -6,6 +6,7 @@ import { LinkStateIcon } from './link-state-icon.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 import { bothWays, isPair } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
+import { Select } from '../../base/inputs.tsx';
 
 export type PairFaultKind = 'block' | 'hold';
 
@@ -18,8 +19,8 @@ export function PairFaultsSection({ breaking }: { readonly breaking: FaultPanelC
       <RadioTiles
         legend={text.pair.press}
         options={[
-          { value: 'block', label: text.pair.blocks },
-          { value: 'hold', label: text.pair.holds },
+          ['block', text.pair.blocks],
+          ['hold', text.pair.holds],
         ]}
         chosen={press}
         onChoose={setPress}
@@ -71,16 +72,11 @@ function PairControls({
         {(['from', 'to'] as const).map((end) => (
           <label key={end} className="break-select">
             {text.pair[end]}
-            <select
+            <Select
               value={end === 'from' ? from : to}
-              onChange={({ target }) => choose(end, target.value)}
-            >
-              {ids.map((id) => (
-                <option key={id} value={id}>
-                  {nameOf(id)}
-                </option>
-              ))}
-            </select>
+              options={ids.map((id) => [id, nameOf(id)])}
+              onChange={(id) => choose(end, id)}
+            />
           </label>
         ))}
       </div>

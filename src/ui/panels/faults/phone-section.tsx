@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { personName } from '../../../i18n/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { standsAt } from '../../text/fault-text-context.ts';
+import { ToggleButton } from '../../base/buttons.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
 export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
@@ -20,7 +21,7 @@ export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanel
       </p>
       <RadioTiles
         legend={text.phone.which}
-        options={phones.map((id) => ({ value: id, label: personName(words, id) }))}
+        options={phones.map((id) => [id, personName(words, id)])}
         chosen={client.id}
         onChoose={setChosen}
       />
@@ -28,15 +29,14 @@ export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanel
         <legend>{text.phone.usesWhich}</legend>
         <div className="break-row">
           {serving.map((host) => (
-            <button
+            <ToggleButton
               key={host}
-              type="button"
-              className="toggle"
+
               aria-pressed={host === uses}
               onClick={() => intervene({ kind: 'move', client: client.id, host })}
             >
               {standsAt(context, client.id, host).place}
-            </button>
+            </ToggleButton>
           ))}
         </div>
       </fieldset>

@@ -1,14 +1,11 @@
 import { useId, useState } from 'react';
-
-export interface Preset {
-  readonly value: number;
-  readonly label: string;
-}
+import { ToggleButton } from '../../base/buttons.tsx';
+import type { Option } from '../../base/inputs.tsx';
 
 export function Presets(props: {
   readonly legend: string;
   readonly means: string;
-  readonly presets: readonly Preset[];
+  readonly presets: readonly Option<number>[];
   readonly now: number;
   /** The input's label. The value is the typed number times `scale`. */
   readonly by: string;
@@ -30,16 +27,10 @@ export function Presets(props: {
         {props.means}
       </p>
       <div className="break-row">
-        {presets.map((preset) => (
-          <button
-            key={preset.value}
-            type="button"
-            className="toggle"
-            aria-pressed={preset.value === now}
-            onClick={() => onSet(preset.value)}
-          >
-            {preset.label}
-          </button>
+        {presets.map(([preset, label]) => (
+          <ToggleButton key={preset} aria-pressed={preset === now} onClick={() => onSet(preset)}>
+            {label}
+          </ToggleButton>
         ))}
         <form
           className="break-entry"

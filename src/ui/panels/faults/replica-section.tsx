@@ -5,6 +5,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
 import { Presets } from './presets.tsx';
 import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
@@ -28,42 +29,30 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   if (!now) return null;
   const { host } = now;
   const usual = context.scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const { up, paused } = now;
+  const idle = { crash: !up, restart: up, pause: !up || paused, resume: !paused };
   const clock = (offset: number): string =>
     offset === usual ? text.copy.clockRight : text.tag.clock({ by: offset - usual });
   return (
     <>
       <RadioTiles
         legend={text.copy.which}
-        options={hosts.map((each) => ({ value: each.host, label: nameOf(each.host) }))}
+        options={hosts.map((each) => [each.host, nameOf(each.host)])}
         chosen={host}
         onChoose={(chosen) => screen.setState({ aim: { ...aim, host: chosen } })}
       />
       <fieldset className="break-deeds">
         <legend>{text.copy.machine}</legend>
         <div className="break-row">
-          <FaultButton
-            label={text.copy.crash}
-            idle={!now.up}
-            onDo={() => intervene({ kind: 'crash', host })}
-          />
-          <FaultButton
-            label={text.copy.restart}
-            idle={now.up}
-            onDo={() => intervene({ kind: 'restart', host })}
-          />
-          <FaultButton
-            label={text.copy.pause}
-            idle={!now.up || now.paused}
-            onDo={() => intervene({ kind: 'pause', host })}
-          />
-          <FaultButton
-            label={text.copy.resume}
-            idle={!now.paused}
-            onDo={() => intervene({ kind: 'resume', host })}
-          />
-          <button type="button" className="link" onClick={() => actions.inspect(host)}>
-            {text.copy.look}
-          </button>
+          {(['crash', 'restart', 'pause', 'resume'] as const).map((kind) => (
+            <FaultButton
+              key={kind}
+              label={text.copy[kind]}
+              idle={idle[kind]}
+              onDo={() => intervene({ kind, host })}
+            />
+          ))}
+          <LinkButton onClick={() => actions.inspect(host)}>{text.copy.look}</LinkButton>
         </div>
         <p className="second">
           {text.copy.crashMeans} {text.copy.pauseMeans}
@@ -74,7 +63,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
         key={`clock ${host}`}
         legend={text.copy.clock}
         means={text.copy.clockMeans}
-        presets={OFFSETS.map((by) => ({ value: usual + by, label: clock(usual + by) }))}
+        presets={OFFSETS.map((by) => [usual + by, clock(usual + by)])}
         now={now.clockOffset}
         by={text.copy.clockBy}
         set={text.set}
@@ -87,10 +76,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
         key={`disk ${host}`}
         legend={text.copy.disk}
         means={text.copy.diskMeans}
-        presets={SYNCS.map((by) => ({
-          value: by,
-          label: by === 0 ? text.copy.diskUsual : `+${amount(by)}`,
-        }))}
+        presets={SYNCS.map((by) => [by, by === 0 ? text.copy.diskUsual : `+${amount(by)}`])}
         now={now.diskExtra}
         by={text.copy.diskBy}
         set={text.set}
@@ -149,13 +135,12 @@ export function FaultButton(props: {
   readonly onDo: () => void;
 }) {
   return (
-    <button
-      type="button"
-      className="button quiet break-deed"
+    <QuietButton
+      className="break-deed"
       data-idle={props.idle ? '' : undefined}
       onClick={props.onDo}
     >
       {props.label}
-    </button>
+    </QuietButton>
   );
 }

@@ -5,6 +5,7 @@ import { fibreName } from '../../../i18n/names.ts';
 import { useActions, useShell } from '../../base/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { capital } from '../../text/fault-text-context.ts';
+import { Button } from '../../base/buttons.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
@@ -23,14 +24,12 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
       <p className="second">{text.weather.means}</p>
       <RadioTiles
         legend={text.weather.lasts}
-        options={LASTS.map((value) => ({ value, label: amount(value) }))}
+        options={LASTS.map((value) => [value, amount(value)])}
         chosen={lasts}
         onChoose={setLasts}
       />
       <div className="break-row">
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
@@ -40,7 +39,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
           }}
         >
           {text.weather.take}
-        </button>
+        </Button>
       </div>
       <h3>{text.weather.now}</h3>
       {stormy.length === 0 ? (

@@ -10,6 +10,7 @@ import type { MapLayout } from '../../../render/layout.ts';
 import { fibresUnder, stormRadius } from '../../../render/fault-marks.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { Button, QuietButton } from '../../base/buttons.tsx';
 import './storm-tool.css';
 
 const STEPS: Readonly<Record<string, Point>> = {
@@ -123,12 +124,10 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
       />
       <div className="storm-bar">
         <output>{capital(over)}</output>
-        <button type="button" className="button" disabled={under.length === 0} onClick={release}>
+        <Button disabled={under.length === 0} onClick={release}>
           {weather.here}
-        </button>
-        <button type="button" className="button quiet" onClick={onLeave}>
-          {weather.leave}
-        </button>
+        </Button>
+        <QuietButton onClick={onLeave}>{weather.leave}</QuietButton>
       </div>
     </div>
   );

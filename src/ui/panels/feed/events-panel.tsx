@@ -5,6 +5,7 @@ import { useActions, useApp, useShell } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { ToggleButton } from '../../base/buttons.tsx';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { FeedView } from './feed-view.tsx';
 import '../../base/panel/inside.css';
@@ -30,15 +31,14 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
       <fieldset className="panel-views">
         <legend className="sr-only">{text.views.label}</legend>
         {VIEWS.map((view) => (
-          <button
+          <ToggleButton
             key={view}
-            type="button"
-            className="toggle"
+
             aria-pressed={drawn === (view === 'space-time')}
             onClick={() => show(view)}
           >
             {text.views[view]}
-          </button>
+          </ToggleButton>
         ))}
       </fieldset>
       {drawn ? <Picture /> : <FeedView inside={inside} />}

@@ -14,6 +14,8 @@ import type { FeedKind } from '../../text/kinds.ts';
 import type { TextContext } from '../../text/parts.ts';
 import { placesOf } from '../../text/places.ts';
 import { sentenceOf } from '../../text/sentence.ts';
+import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
+import { Select } from '../../base/inputs.tsx';
 import './feed.css';
 
 const EMPTY: Feed = { from: 0, lines: [] };
@@ -83,6 +85,7 @@ function Filters(props: {
 }) {
   const { kinds, tongue: context } = props;
   const { feed } = context.inside;
+  const places = context.scenario.hosts.map(({ id }) => [id, context.places.nameOf(id)] as const);
   const toggle = (kind: FeedKind) => {
     const next = new Set(kinds);
     if (!next.delete(kind)) next.add(kind);
@@ -92,27 +95,23 @@ function Filters(props: {
     <fieldset className="feed-filters">
       <legend className="sr-only">{feed.show}</legend>
       {FEED_KINDS.map((kind) => (
-        <button
+        <ToggleButton
           key={kind}
-          type="button"
-          className="toggle"
+
           aria-pressed={kinds.has(kind)}
           onClick={() => toggle(kind)}
         >
           <KindIcon kind={kind} />
           {feed.kinds[kind]}
-        </button>
+        </ToggleButton>
       ))}
       <label className="feed-place">
         <span className="sr-only">{feed.place}</span>
-        <select value={props.host} onChange={(event) => props.onHost(event.target.value)}>
-          <option value="">{feed.everywhere}</option>
-          {context.scenario.hosts.map(({ id }) => (
-            <option key={id} value={id}>
-              {context.places.nameOf(id)}
-            </option>
-          ))}
-        </select>
+        <Select
+          value={props.host}
+          options={[['', feed.everywhere], ...places]}
+          onChange={props.onHost}
+        />
       </label>
     </fieldset>
   );
@@ -135,15 +134,11 @@ function OnScreen({
       <span>
         {feed.onScreen} <b>{fineMoment(playhead)}</b>
       </span>
-      {newer > 0 && (
-        <button type="button" className="link" onClick={onRelease}>
-          {feed.newer({ n: newer })}
-        </button>
-      )}
+      {newer > 0 && <LinkButton onClick={onRelease}>{feed.newer({ n: newer })}</LinkButton>}
       {cameFrom !== null && cameFrom > playhead && (
-        <button type="button" className="link" onClick={() => actions.look(cameFrom)}>
+        <LinkButton onClick={() => actions.look(cameFrom)}>
           {feed.backTo({ at: cameFrom })}
-        </button>
+        </LinkButton>
       )}
     </div>
   );

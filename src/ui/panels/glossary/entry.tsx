@@ -2,6 +2,7 @@ import type { Term } from '../../../i18n/glossary/terms.ts';
 import type { GlossaryMessages } from '../../../i18n/glossary/en.ts';
 import { useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { Button } from '../../base/buttons.tsx';
 import { ENTRIES } from './entries.ts';
 import { openExample } from './examples.ts';
 import './glossary.css';
@@ -41,9 +42,7 @@ export function GlossaryEntry({ says: text, term }: EntryProps) {
           <span>
             <b>{text.watch}</b> {watch}
           </span>
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={`${text.show}: ${name}`}
             onClick={() => {
               openExample(shell, example, watch);
@@ -51,7 +50,7 @@ export function GlossaryEntry({ says: text, term }: EntryProps) {
             }}
           >
             {text.show}
-          </button>
+          </Button>
         </p>
       )}
     </div>

@@ -5,6 +5,7 @@ import type { Language } from '../../../i18n/load.ts';
 import { enterOverlay, leaveOverlay } from '../../base/back.ts';
 import { useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { LinkButton, ToolButton } from '../../base/buttons.tsx';
 import { GlossaryEntry, Name } from './entry.tsx';
 import type { EntryProps } from './entry.tsx';
 
@@ -56,21 +57,19 @@ function TermDialog({ says: text, term }: EntryProps) {
           <h2 id={heading} tabIndex={-1}>
             <Name says={text} term={term} />
           </h2>
-          <button type="button" className="tool" aria-label={words.buttons.close} onClick={close}>
+          <ToolButton aria-label={words.buttons.close} onClick={close}>
             <ToolIcon kind="close" />
-          </button>
+          </ToolButton>
         </header>
         <GlossaryEntry says={text} term={term} />
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => {
             app.actions.openPanel('glossary');
             close();
           }}
         >
           {text.all}
-        </button>
+        </LinkButton>
       </div>
     </dialog>
   );

@@ -1,4 +1,5 @@
 import type { GridMessages } from '../../../i18n/grid/en.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 import './grid.css';
 
 interface Figure {
@@ -110,14 +111,9 @@ export function GridProgress(props: {
   return (
     <div className="grid-progress">
       {/* The button stays after measuring has finished, because it may have the focus. */}
-      <button
-        type="button"
-        className="button quiet"
-        aria-disabled={done === of}
-        onClick={running ? onStop : onStart}
-      >
+      <QuietButton aria-disabled={done === of} onClick={running ? onStop : onStart}>
         {done === of ? says.done : running ? says.stop : says.resume}
-      </button>
+      </QuietButton>
       <label>
         <progress value={done} max={of} />
         <span className="second">{says.runs({ n: done, of })}</span>

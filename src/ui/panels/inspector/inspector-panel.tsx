@@ -8,6 +8,7 @@ import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { PROTOCOL_UI } from '../../protocols/index.ts';
 import type { InspectorContext } from '../../protocols/inspector-context.ts';
+import { ToggleButton } from '../../base/buttons.tsx';
 import '../../base/panel/inside.css';
 import './inspector.css';
 
@@ -63,15 +64,14 @@ function ReplicaPicker({
     <fieldset className="inside-which">
       <legend className="sr-only">{context.inside.inspector.which}</legend>
       {replicas.map(({ host }, index) => (
-        <button
+        <ToggleButton
           key={host}
-          type="button"
-          className="toggle"
+
           aria-pressed={index === self}
           onClick={() => actions.inspect(host)}
         >
           {context.places.nameOf(host)}
-        </button>
+        </ToggleButton>
       ))}
     </fieldset>
   );

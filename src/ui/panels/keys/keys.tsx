@@ -6,6 +6,7 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { panelLabel } from '../../../i18n/panels/labels.ts';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
+import { Checkbox } from '../../base/inputs.tsx';
 
 export function KeysPanel() {
   const words = useMessages();
@@ -43,14 +44,9 @@ export function KeysPanel() {
   ];
   return (
     <Panel title={messages.keys.title}>
-      <label className="choice">
-        <input
-          type="checkbox"
-          checked={on}
-          onChange={(event) => actions.setSingleKeys(event.target.checked)}
-        />
+      <Checkbox checked={on} onChange={actions.setSingleKeys}>
         {messages.keys.on}
-      </label>
+      </Checkbox>
       <KeyList rows={rows} />
       <h3>{messages.keys.clicker}</h3>
       <KeyList rows={clicker} />

@@ -6,6 +6,7 @@ import { CUSTOM_EXPERIMENT } from '../../../store/jobs/laboratory.ts';
 import type { CustomQuorumSystem } from '../../../engine/index.ts';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
+import { Select } from '../../base/inputs.tsx';
 import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';
@@ -40,14 +41,11 @@ export function OwnSystemPart(props: {
   const number = (field: 'copies' | 'read' | 'write', most: number) => (
     <label className="field">
       {own[field]}
-      <select
+      <Select
         value={system[field]}
-        onChange={({ target }) => change({ [field]: Number(target.value) })}
-      >
-        {upTo(most).map((n) => (
-          <option key={n}>{n}</option>
-        ))}
-      </select>
+        options={upTo(most).map((n) => [n, String(n)])}
+        onChange={(n) => change({ [field]: n })}
+      />
     </label>
   );
   const measured = progress?.measured ?? [];
@@ -60,18 +58,11 @@ export function OwnSystemPart(props: {
         {number('read', replicas)}
         <label className="field">
           {own.disks}
-          <select
+          <Select
             value={system.disks}
-            onChange={({ target }) =>
-              change({ disks: target.value as CustomQuorumSystem['disks'] })
-            }
-          >
-            {(['ssd', 'disk'] as const).map((kind) => (
-              <option key={kind} value={kind}>
-                {own.kinds[kind]}
-              </option>
-            ))}
-          </select>
+            options={(['ssd', 'disk'] as const).map((kind) => [kind, own.kinds[kind]])}
+            onChange={(disks) => change({ disks })}
+          />
         </label>
       </div>
       <Running

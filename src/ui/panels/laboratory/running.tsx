@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 
 export function Running(props: {
   readonly says: LaboratoryMessages;
@@ -14,9 +15,9 @@ export function Running(props: {
   const running = now === id;
   return (
     <div className="lab-running">
-      <button type="button" className="button quiet" onClick={running ? laboratory.stop : begin}>
+      <QuietButton onClick={running ? laboratory.stop : begin}>
         {running ? text.stop : runs > 0 ? text.again : text.measure}
-      </button>
+      </QuietButton>
       {of > 0 && (
         <label>
           <progress value={runs} max={of} />

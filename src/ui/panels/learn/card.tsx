@@ -2,6 +2,7 @@ import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
+import { LinkButton } from '../../base/buttons.tsx';
 import { openSystem } from '../systems/open-system.ts';
 import { useLessonTextContext } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
@@ -82,9 +83,7 @@ function Card({ tongue: context }: LessonTextProps) {
           <div key={system}>
             <dt>
               {BUILT_IN_NAMES.includes(system) ? (
-                <button type="button" className="link" onClick={() => openSystem(app, system)}>
-                  {name}
-                </button>
+                <LinkButton onClick={() => openSystem(app, system)}>{name}</LinkButton>
               ) : (
                 name
               )}

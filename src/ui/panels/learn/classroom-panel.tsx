@@ -4,6 +4,8 @@ import { TALKS, stopsOf } from '../../../store/lesson/talks.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { titleOf } from '../../text/lesson-text.ts';
+import { Button, QuietButton } from '../../base/buttons.tsx';
+import { Radio } from '../../base/inputs.tsx';
 import { enterPresenterView } from '../presenter/presenter.ts';
 import { usePageAddress } from '../share/page-address.ts';
 import { ReachNote } from '../share/reach-note.tsx';
@@ -40,26 +42,22 @@ export function ClassroomPanel() {
       <fieldset className="learn-lengths">
         <legend>{text.length}</legend>
         {[...TALKS, ...(lesson ? [0] : [])].map((n) => (
-          <label key={n} className="choice">
-            <input type="radio" name="talk" checked={n === talk} onChange={() => choose(n)} />
+          <Radio key={n} name="talk" checked={n === talk} onChange={() => choose(n)}>
             {n === 0 ? titleOf(context, lesson!) : text.minutes({ n })}
-          </label>
+          </Radio>
         ))}
       </fieldset>
       <p>{text.how}</p>
       <div className="panel-buttons learn-buttons">
-        <button type="button" className="button" onClick={start}>
-          {text.start}
-        </button>
+        <Button onClick={start}>{text.start}</Button>
         {[false, true].map((forTeacher) => (
-          <button
+          <QuietButton
             key={String(forTeacher)}
-            type="button"
-            className="button quiet"
+
             onClick={() => setPrinted({ forTeacher })}
           >
             {forTeacher ? text.printOwn : text.print}
-          </button>
+          </QuietButton>
         ))}
       </div>
       <ReachNote address={address} />

@@ -5,6 +5,7 @@ import type { LearnMessages } from '../../../i18n/learn/all-en.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
+import { QuietButton } from '../../base/buttons.tsx';
 import { openSystem } from '../systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
@@ -107,18 +108,11 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
         >
           {text.yourself}
         </button>
-        <button
-          type="button"
-          className="button quiet"
-          aria-expanded={left === 0}
-          onClick={() => setLeft(left === 0 ? null : 0)}
-        >
+        <QuietButton aria-expanded={left === 0} onClick={() => setLeft(left === 0 ? null : 0)}>
           {text.ours}
-        </button>
+        </QuietButton>
         {(lesson !== undefined || BUILT_IN_NAMES.includes(id)) && (
-          <button type="button" className="button quiet" onClick={show}>
-            {text.show}
-          </button>
+          <QuietButton onClick={show}>{text.show}</QuietButton>
         )}
       </div>
       <SystemLinks

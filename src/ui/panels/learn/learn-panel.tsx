@@ -11,6 +11,8 @@ import { useLazy } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { lessonTextOf, titleOf } from '../../text/lesson-text.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { RowButton } from '../../base/buttons.tsx';
+import { FileButton } from '../../base/inputs.tsx';
 import { ActionRow } from '../more/menu-rows.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
@@ -35,15 +37,10 @@ export function LearnPanel() {
     </>
   );
   const panelLink = (panel: PanelId, { title, means }: { title: string; means: string }) => (
-    <button
-      type="button"
-      className="panel-row"
-      data-panel={panel}
-      onClick={() => actions.openPanel(panel)}
-    >
+    <RowButton data-panel={panel} onClick={() => actions.openPanel(panel)}>
       <b>{title}</b>
       <small>{means}</small>
-    </button>
+    </RowButton>
   );
   return (
     <Panel title={menu.title}>
@@ -102,20 +99,7 @@ function LessonFile({ tongue: context }: LessonTextProps) {
   };
   return (
     <>
-      <label className="button quiet file">
-        {menu.file}
-        <input
-          type="file"
-          className="sr-only"
-          accept=".json,.jsonc,application/json"
-          onChange={({ target }) => {
-            const file = target.files?.[0];
-            if (file) void open(file);
-            // Reset the input, so that the same file can be chosen again after it is fixed.
-            target.value = '';
-          }}
-        />
-      </label>
+      <FileButton onFile={open}>{menu.file}</FileButton>
       <p role="alert">
         {problem &&
           problems &&

@@ -3,6 +3,8 @@ import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
 import type { MadeLesson, LessonSourceRun } from '../../../store/lesson/maker.ts';
 import { readingName, readingValueText } from '../../text/lesson-text.ts';
+import { Checkbox, Select } from '../../base/inputs.tsx';
+import type { Option } from '../../base/inputs.tsx';
 import type { LessonTextProps } from './kit.ts';
 
 export interface LessonMakerProps extends LessonTextProps {
@@ -33,19 +35,11 @@ export function MakerTextField({ label, value, onChange }: Field) {
   );
 }
 
-function ChoiceField(
-  props: Field & { readonly options: readonly (readonly [value: string, text: string])[] },
-) {
+function ChoiceField({ label, ...select }: Field & { readonly options: readonly Option[] }) {
   return (
     <label className="field">
-      {props.label}
-      <select value={props.value} onChange={(event) => props.onChange(event.target.value)}>
-        {props.options.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
-      </select>
+      {label}
+      <Select {...select} />
     </label>
   );
 }
@@ -70,14 +64,12 @@ export function MakerTask(props: LessonMakerProps) {
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">
-      <label className="choice">
-        <input
-          type="checkbox"
-          checked={task !== null}
-          onChange={() => change({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
-        />
+      <Checkbox
+        checked={task !== null}
+        onChange={() => change({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
+      >
         <b>{messages.task}</b>
-      </label>
+      </Checkbox>
       {task && (
         <div className="maker-inner">
           <p className="second">{messages.taskMeans}</p>

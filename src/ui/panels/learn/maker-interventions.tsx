@@ -7,6 +7,7 @@ import { RUN_END } from '../../../store/run/pacing.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
 import { lessonActionText } from '../../text/lesson-text.ts';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 import type { LessonTextProps } from './kit.ts';
 
 const CUTS = 3;
@@ -53,24 +54,21 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
     <fieldset className="maker-acts">
       <legend>{text.add}</legend>
       {suggestions.map((suggestion, index) => (
-        <button
+        <QuietButton
           key={index}
-          type="button"
-          className="button quiet"
+
           disabled={!changes(suggestion) || at + SHORTEST_END > RUN_END}
           onClick={() => show([...run.interventions, { ...suggestion, at }], at + SHORTEST_END)}
         >
           {lessonActionText(context, scenario, suggestion)}
-        </button>
+        </QuietButton>
       ))}
       {last && (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => show(run.interventions.slice(0, -last.acts.length), last.at - 1)}
         >
           {text.removeLast}
-        </button>
+        </LinkButton>
       )}
     </fieldset>
   );

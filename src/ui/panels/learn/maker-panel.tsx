@@ -21,6 +21,8 @@ import { useLazy } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { saveFile } from '../../base/save-file.ts';
 import { lessonActionText, titleOf, wantedText } from '../../text/lesson-text.ts';
+import { QuietButton } from '../../base/buttons.tsx';
+import { Checkbox } from '../../base/inputs.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 import { LessonLink } from './lesson-link.tsx';
@@ -121,16 +123,14 @@ function StepFields(
         value={written.say}
         onChange={(say) => write({ say })}
       />
-      <label className="choice">
-        <input
-          type="checkbox"
-          checked={bet !== null}
-          onChange={() =>
-            write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })
-          }
-        />
+      <Checkbox
+        checked={bet !== null}
+        onChange={() =>
+          write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })
+        }
+      >
         {text.askBefore}
-      </label>
+      </Checkbox>
       {bet && (
         <div className="maker-inner">
           <ReadingField
@@ -204,12 +204,8 @@ function Ready({ tongue: context, lesson }: LessonTextProps & { readonly lesson:
       {fragment === '' && <p>{text.tooLong}</p>}
       <LessonLink fragment={fragment} title={titleOf(context, lesson)} />
       <div className="panel-buttons learn-buttons">
-        <button type="button" className="button quiet" onClick={() => player.tryOut(lesson)}>
-          {text.tryIt}
-        </button>
-        <button type="button" className="button quiet" onClick={save}>
-          {text.save}
-        </button>
+        <QuietButton onClick={() => player.tryOut(lesson)}>{text.tryIt}</QuietButton>
+        <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
     </>
   );

@@ -3,6 +3,7 @@ import { fragmentOf } from '../../../store/lesson/links.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { stepText, titleOf } from '../../text/lesson-text.ts';
+import { RowButton } from '../../base/buttons.tsx';
 import { ActionRow } from '../more/menu-rows.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
 import { LearnPanel } from './learn-panel.tsx';
@@ -38,16 +39,15 @@ export function PartsPanel() {
         return (
           <Fragment key={index}>
             {isFirst && <h3 className="panel-group">{text.parts[part]}</h3>}
-            <button
-              type="button"
-              className="panel-row learn-step"
+            <RowButton
+              className="learn-step"
               aria-current={index === here ? 'step' : undefined}
               onClick={() => player.start({ lesson, step: index }, talk)}
             >
               {isRevealed(index) || step.exercise
                 ? stepText(context, { lesson, step, scenario }, marks[index]?.readings ?? null)
                 : text.later({ n: index + 1 })}
-            </button>
+            </RowButton>
           </Fragment>
         );
       })}

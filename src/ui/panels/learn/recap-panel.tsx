@@ -2,6 +2,7 @@ import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { titleOf } from '../../text/lesson-text.ts';
+import { Button, QuietButton } from '../../base/buttons.tsx';
 import { TermList } from './card.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 
@@ -20,16 +21,10 @@ export function RecapPanel() {
         <TermList terms={text.points} />
       </div>
       <div className="panel-buttons learn-buttons learn-onward">
-        <button type="button" className="button" onClick={() => actions.openPanel('interview')}>
-          {text.interview}
-        </button>
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => player.start({ lesson: NEXT, step: 0 })}
-        >
+        <Button onClick={() => actions.openPanel('interview')}>{text.interview}</Button>
+        <QuietButton onClick={() => player.start({ lesson: NEXT, step: 0 })}>
           {lesson.next}: {titleOf(context, NEXT)}
-        </button>
+        </QuietButton>
       </div>
     </Panel>
   );

@@ -2,6 +2,7 @@ import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import type { Texts } from '../../base/load-system.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 import { openSystem } from '../systems/open-system.ts';
 
 const loadTexts: Load<Texts> = async (language) =>
@@ -17,9 +18,9 @@ export function SystemLinks(props: { readonly label: string; readonly ids: reado
     <p className="learn-systems">
       <span className="second">{props.label}</span>
       {ids.map((id) => (
-        <button key={id} type="button" className="link" onClick={() => openSystem(app, id)}>
+        <LinkButton key={id} onClick={() => openSystem(app, id)}>
           {texts[id]!['name']}
-        </button>
+        </LinkButton>
       ))}
     </p>
   );

@@ -8,6 +8,8 @@ import { loadCity } from '../../../i18n/catalogues.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
+import { QuietButton } from '../../base/buttons.tsx';
+import { Radio } from '../../base/inputs.tsx';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
@@ -53,15 +55,14 @@ function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
     <fieldset className="crowd-choices">
       <legend>{text.work}</legend>
       {works.map((micros) => (
-        <label key={micros} className="choice">
-          <input
-            type="radio"
-            name="crowd-work"
-            checked={micros === now}
-            onChange={() => actions.refit(`services.${service}.serviceMicros`, micros)}
-          />
+        <Radio
+          key={micros}
+          name="crowd-work"
+          checked={micros === now}
+          onChange={() => actions.refit(`services.${service}.serviceMicros`, micros)}
+        >
           {micros === 0 ? text.noTime : text.workFor({ millis: String(micros / 1000) })}
-        </label>
+        </Radio>
       ))}
       <p className="second">{text.workMeans}</p>
     </fieldset>
@@ -90,13 +91,9 @@ function Overload({ says: text }: { readonly says: CrowdText }) {
           : text.waiting({ place: placeName(words, hosts[longest]?.site ?? ''), n: waits })}
       </p>
       {refused.length > 0 && (
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => actions.openPanel('operations', idsOf(refused))}
-        >
+        <QuietButton onClick={() => actions.openPanel('operations', idsOf(refused))}>
           {text.show}
-        </button>
+        </QuietButton>
       )}
     </section>
   );

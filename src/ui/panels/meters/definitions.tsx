@@ -4,6 +4,7 @@ import { markedIds } from '../../../store/run/marked.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions } from '../../base/context.ts';
+import { RowButton } from '../../base/buttons.tsx';
 import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
 import { idsOf } from './ids.ts';
@@ -30,13 +31,13 @@ export function Availabilities({ all: { words, scenario }, meters, slice }: Metr
       {byPlace.map(
         ({ answered, closed }, place) =>
           closed > 0 && (
-            <button key={place} type="button" className="panel-row" onClick={() => open(place)}>
+            <RowButton key={place} onClick={() => open(place)}>
               {meters.row({
                 place: placeName(words, scenario.sites[place]!.id),
                 answered,
                 of: closed,
               })}
-            </button>
+            </RowButton>
           ),
       )}
       <Heading>{meters.formal}</Heading>

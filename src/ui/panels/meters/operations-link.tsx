@@ -1,6 +1,7 @@
 /** A number that opens the list of operations behind it. Renders `otherwise` if there are none. */
 import type { ReactNode } from 'react';
 import { useActions } from '../../base/context.ts';
+import { NumberButton } from '../../base/buttons.tsx';
 import './operations-link.css';
 
 export function OperationsLink({
@@ -18,8 +19,6 @@ export function OperationsLink({
   const actions = useActions();
   if (n === 0) return otherwise;
   return (
-    <button type="button" className="number" onClick={() => actions.openPanel('operations', ids())}>
-      {children}
-    </button>
+    <NumberButton onClick={() => actions.openPanel('operations', ids())}>{children}</NumberButton>
   );
 }

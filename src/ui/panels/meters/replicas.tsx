@@ -4,6 +4,7 @@ import type { RunSummary } from '../../../store/state/state.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { NumberButton } from '../../base/buttons.tsx';
 import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
@@ -89,9 +90,9 @@ export function HintsSection({ meters, slice }: MetricsSectionProps) {
                       owner: placeName(words, absent),
                       n: count,
                     })}{' '}
-                <button type="button" className="number" onClick={() => actions.inspect(holding)}>
+                <NumberButton onClick={() => actions.inspect(holding)}>
                   {meters.lookInside({ place })}
-                </button>
+                </NumberButton>
               </li>
             );
           })}
@@ -117,9 +118,7 @@ export function ConvergenceSection(props: {
       <p>
         {healedText(meters, healed)}{' '}
         {healed.kind === 'converged' && (
-          <button type="button" className="number" onClick={() => actions.look(healed.at)}>
-            {meters.look}
-          </button>
+          <NumberButton onClick={() => actions.look(healed.at)}>{meters.look}</NumberButton>
         )}
       </p>
     </>

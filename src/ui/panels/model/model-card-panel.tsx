@@ -9,7 +9,7 @@ import type {
 import { scenarioModelCard } from '../../../engine/index.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import { FactTable, RowTable } from '../../base/facts.tsx';
+import { FactTable, TitledTable } from '../../base/facts.tsx';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useApp, useMessages } from '../../base/context.ts';
@@ -42,8 +42,7 @@ export function ModelCardPanel({ inside }: InternalsPanelProps) {
       {card.services.map((service) => (
         <Service key={service.id} inside={inside} service={service} />
       ))}
-      <h3>{words.delays}</h3>
-      <RowTable
+      <TitledTable
         caption={words.delays}
         heads={[words.delay, words.amount, words.source]}
         rows={delayRows(inside, card, operations)}

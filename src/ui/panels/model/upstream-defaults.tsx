@@ -13,6 +13,7 @@ import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { PROTOCOL_UI } from '../../protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { Button } from '../../base/buttons.tsx';
 
 export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const words = inside.asShipped;
@@ -30,13 +31,9 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
       <output>{on ? <b>{words.on}</b> : words.lead}</output>
       {!opening && (
         <p className="originals-set">
-          <button
-            type="button"
-            className="button"
-            onClick={() => actions.tune([shippedChange(!on)])}
-          >
+          <Button onClick={() => actions.tune([shippedChange(!on)])}>
             {on ? words.back : words.set}
-          </button>
+          </Button>
           <small>{words.replays}</small>
         </p>
       )}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { PANELS, descriptorOf } from '../../../store/state/panels.ts';
 import type { PanelDescriptor } from '../../../store/state/panels.ts';
 import type { PanelId } from '../../../store/state/state.ts';
+import { RowButton } from '../../base/buttons.tsx';
 import { PanelRow } from '../panel-row.tsx';
 
 const PANEL_IDS = Object.keys(PANELS) as PanelId[];
@@ -23,9 +24,9 @@ export function ActionRow(props: {
   readonly onPress: () => void;
 }) {
   return (
-    <button type="button" className="panel-row" onClick={props.onPress}>
+    <RowButton onClick={props.onPress}>
       <b>{props.name}</b>
       {props.means !== undefined && <small>{props.means}</small>}
-    </button>
+    </RowButton>
   );
 }

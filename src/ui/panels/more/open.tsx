@@ -3,6 +3,8 @@ import { useActions, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { usePanelWords } from '../panel-words.tsx';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { Button } from '../../base/buttons.tsx';
+import { FileButton } from '../../base/inputs.tsx';
 
 export function OpenPanel() {
   const { system: text } = usePanelWords();
@@ -13,8 +15,7 @@ export function OpenPanel() {
     actions.openPanel(null);
     actions.openLink(pasted.trim().replace(/^[^#]*#/, ''));
   };
-  const openFile = (file: File | undefined) => {
-    if (!file) return;
+  const openFile = (file: File) => {
     actions.openPanel(null);
     void actions.openTextFile(file);
   };
@@ -30,19 +31,10 @@ export function OpenPanel() {
           onChange={(event) => setPasted(event.target.value)}
         />
       </label>
-      <button type="button" className="button" disabled={pasted.trim() === ''} onClick={openLink}>
+      <Button disabled={pasted.trim() === ''} onClick={openLink}>
         {text.open}
-      </button>
-      {/* The label acts as the button, because the native button uses the browser's language. */}
-      <label className="button quiet file">
-        {text.file}
-        <input
-          type="file"
-          className="sr-only"
-          accept=".json,.jsonc,application/json"
-          onChange={(event) => openFile(event.target.files?.[0])}
-        />
-      </label>
+      </Button>
+      <FileButton onFile={openFile}>{text.file}</FileButton>
       <p className="second">
         {text.fileMeans} {text.stays}
       </p>

@@ -2,6 +2,8 @@ import { useShallow } from 'zustand/shallow';
 import type { Theme } from '../../../store/state/state.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { LanguageChips } from '../../base/language-chips.tsx';
+import { QuietButton } from '../../base/buttons.tsx';
+import { Checkbox, Radio } from '../../base/inputs.tsx';
 import { usePanelWords } from '../panel-words.tsx';
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
@@ -23,30 +25,22 @@ export function PageSettings() {
       <fieldset>
         <legend>{text.choices.theme}</legend>
         {THEMES.map((each) => (
-          <label key={each} className="choice">
-            <input
-              type="radio"
-              name="theme"
-              checked={each === theme}
-              onChange={() => actions.setTheme(each)}
-            />
+          <Radio
+            key={each}
+            name="theme"
+            checked={each === theme}
+            onChange={() => actions.setTheme(each)}
+          >
             {text.choices.themes[each]}
-          </label>
+          </Radio>
         ))}
       </fieldset>
-      <label className="choice">
-        <input
-          type="checkbox"
-          checked={sound}
-          onChange={(event) => actions.setSound(event.target.checked)}
-        />
+      <Checkbox checked={sound} onChange={actions.setSound}>
         {text.choices.sound} <small>{text.choices.soundMeans}</small>
-      </label>
+      </Checkbox>
       {/* Full screen is unavailable on iPhones, and an embedding page may disallow it. */}
       {document.fullscreenEnabled && (
-        <button type="button" className="button quiet" onClick={fullscreen}>
-          {text.choices.fullscreen}
-        </button>
+        <QuietButton onClick={fullscreen}>{text.choices.fullscreen}</QuietButton>
       )}
     </div>
   );

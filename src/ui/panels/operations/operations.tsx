@@ -13,6 +13,7 @@ import { useApp, useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { evidenceContext, clientName } from '../../text/evidence.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { LinkButton } from '../../base/buttons.tsx';
 
 /** Maximum rows listed; background traffic produces more than can be read or rendered at once. */
 const MOST_ROWS = 200;
@@ -70,9 +71,9 @@ export function OperationTable({
   return (
     <div className="table-place">
       {earlier > 0 && (
-        <button type="button" className="link" onClick={() => setRows(rows + ROWS)}>
+        <LinkButton onClick={() => setRows(rows + ROWS)}>
           {words.operations.earlier({ n: Math.min(ROWS, earlier), of: earlier })}
-        </button>
+        </LinkButton>
       )}
       <table>
         <thead>

@@ -17,6 +17,7 @@ import { SECOND } from '../../../engine/internal.ts';
 import { requestsIn } from '../../text/chart-series.ts';
 import { behindLabel } from '../../text/figures.ts';
 import { sideName } from '../../text/sides.ts';
+import { NumberButton, QuietButton } from '../../base/buttons.tsx';
 import { PanelRow } from '../panel-row.tsx';
 import '../../base/panel/inside.css';
 import './series.css';
@@ -92,23 +93,20 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
           .map((second) => ({
             id: second.at,
             cells: [
-              <button
+              <NumberButton
                 key="seek"
-                type="button"
-                className="number"
+
                 title={text.table.seek}
                 onClick={() => look(Math.min(second.at + SECOND - 1, metrics.time))}
               >
                 {wholeSeconds(second.at)}
-              </button>,
+              </NumberButton>,
               ...cells(second),
             ],
           }))}
       />
       {metrics.seconds.length > rows && (
-        <button type="button" className="button quiet" onClick={() => setRows(2 * rows)}>
-          {text.table.earlier}
-        </button>
+        <QuietButton onClick={() => setRows(2 * rows)}>{text.table.earlier}</QuietButton>
       )}
     </div>
   );

@@ -3,6 +3,7 @@ import type { ShareLinkOptions } from '../../../store/state/state.ts';
 import { EARLIER, TITLE_MAX } from '../../../store/persistence/sharing.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { Checkbox, Radio } from '../../base/inputs.tsx';
 
 export type ShareOptions = Required<ShareLinkOptions>;
 
@@ -55,16 +56,20 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         onChange={(lock) => change({ lock })}
       />
       <div className="share-choices">
-        <Tick on={chosen.playing} onChange={(playing) => change({ playing })}>
+        <Checkbox checked={chosen.playing} onChange={(playing) => change({ playing })}>
           {text.playing}
-        </Tick>
-        <Tick on={chosen.language} lang={language} onChange={(on) => change({ language: on })}>
+        </Checkbox>
+        <Checkbox
+          checked={chosen.language}
+          lang={language}
+          onChange={(on) => change({ language: on })}
+        >
           {text.language}
-        </Tick>
+        </Checkbox>
         {branches > 0 && (
-          <Tick on={chosen.branches} onChange={(on) => change({ branches: on })}>
+          <Checkbox checked={chosen.branches} onChange={(on) => change({ branches: on })}>
             {text.branches({ n: branches })}
-          </Tick>
+          </Checkbox>
         )}
       </div>
     </>
@@ -82,34 +87,15 @@ function Radios<T extends string>(props: {
     <fieldset className="share-choices">
       <legend>{props.legend}</legend>
       {props.options.map((option) => (
-        <label key={option} className="choice">
-          <input
-            type="radio"
-            name={props.legend}
-            checked={option === props.value}
-            onChange={() => props.onChange(option)}
-          />
+        <Radio
+          key={option}
+          name={props.legend}
+          checked={option === props.value}
+          onChange={() => props.onChange(option)}
+        >
           {props.names[option]}
-        </label>
+        </Radio>
       ))}
     </fieldset>
-  );
-}
-
-function Tick(props: {
-  readonly on: boolean;
-  readonly lang?: string;
-  readonly onChange: (on: boolean) => void;
-  readonly children: string;
-}) {
-  return (
-    <label className="choice" lang={props.lang}>
-      <input
-        type="checkbox"
-        checked={props.on}
-        onChange={(event) => props.onChange(event.target.checked)}
-      />
-      {props.children}
-    </label>
   );
 }

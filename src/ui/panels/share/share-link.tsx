@@ -4,6 +4,7 @@ import { useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import { CopyField } from '../../base/copy-field.tsx';
+import { QuietButton } from '../../base/buttons.tsx';
 import { embedCode } from './embed-code.ts';
 import { usePageAddress } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
@@ -32,11 +33,7 @@ export function ShareLink(props: Shared) {
         copy={text.copy}
         text={url}
         send={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
-        more={
-          <button type="button" className="button quiet" onClick={() => setCoded(true)}>
-            {text.qr.show}
-          </button>
-        }
+        more={<QuietButton onClick={() => setCoded(true)}>{text.qr.show}</QuietButton>}
       />
       <ReachNote address={address} />
       {coded && (

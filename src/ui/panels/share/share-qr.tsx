@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { encode } from 'uqr';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { ToolButton } from '../../base/buttons.tsx';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';
@@ -58,14 +59,9 @@ export function QrCode(props: {
         onClose();
       }}
     >
-      <button
-        type="button"
-        className="tool"
-        aria-label={text.close}
-        onClick={() => dialog.current?.close()}
-      >
+      <ToolButton aria-label={text.close} onClick={() => dialog.current?.close()}>
         <ToolIcon kind="close" />
-      </button>
+      </ToolButton>
       {props.title !== '' && <h2>{props.title}</h2>}
       {code ? (
         <>

@@ -8,6 +8,7 @@ import { useApp, useShell } from '../../base/context.ts';
 import { choose, labelOf, systemMessage, useOptionInForce } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { LinkButton } from '../../base/buttons.tsx';
 import './sliders.css';
 
 export function SlidersPanel() {
@@ -54,9 +55,7 @@ function Slider(props: { readonly says: ControlMessages['sliders']; readonly con
         );
       })}
       {page === app && (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           aria-label={`${says.compare}: ${title}`}
           onClick={() => {
             app.actions.openPanel(null);
@@ -64,7 +63,7 @@ function Slider(props: { readonly says: ControlMessages['sliders']; readonly con
           }}
         >
           {says.compare}
-        </button>
+        </LinkButton>
       )}
     </fieldset>
   );

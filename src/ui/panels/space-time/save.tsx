@@ -4,6 +4,7 @@ import type { TraceFormat, Diagram } from '../../../store/jobs/diagram-store.ts'
 import { personName } from '../../../i18n/names.ts';
 import { saveFile } from '../../base/save-file.ts';
 import { useShell } from '../../base/context.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 import type { DiagramTextContext } from './text-context.ts';
 
 /** Maps host and client ids to display names, so that an exported trace is readable by itself. */
@@ -45,15 +46,14 @@ export function Save({
       <p className="second">{save.means}</p>
       <div className="panel-buttons">
         {FORMATS.map((format) => (
-          <button
+          <QuietButton
             key={format}
-            type="button"
-            className="button quiet"
+
             disabled={writing}
             onClick={write(format)}
           >
             {save[format]}
-          </button>
+          </QuietButton>
         ))}
       </div>
       <output>{writing && save.writing}</output>

@@ -11,6 +11,7 @@ import type {
 import { fineMoment } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useActions } from '../../base/context.ts';
+import { Button, QuietButton } from '../../base/buttons.tsx';
 import { selectionKey, noteText, operationResultText } from './marks.ts';
 import { contentsText, endsText, fateText, shortText } from './message-text.ts';
 import { byId, endName, operationNameById } from './text-context.ts';
@@ -140,25 +141,13 @@ function Buttons({
   const only = diagramStore.store.getState().operation === operation;
   return (
     <div className="panel-buttons">
-      <button type="button" className="button" onClick={() => actions.look(at)}>
-        {strings.go}
-      </button>
+      <Button onClick={() => actions.look(at)}>{strings.go}</Button>
       {operation !== 0 && !only && (
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => diagramStore.set({ operation })}
-        >
-          {strings.only}
-        </button>
+        <QuietButton onClick={() => diagramStore.set({ operation })}>{strings.only}</QuietButton>
       )}
-      <button
-        type="button"
-        className="button quiet"
-        onClick={() => diagramStore.set({ chosen: null })}
-      >
+      <QuietButton onClick={() => diagramStore.set({ chosen: null })}>
         {strings.release}
-      </button>
+      </QuietButton>
     </div>
   );
 }

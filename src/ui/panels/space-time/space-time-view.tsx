@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
+import type { ReactNode } from 'react';
 import type { MessageClass } from '../../../engine/index.ts';
 import {
   SPAN_MAX,
@@ -18,6 +19,8 @@ import { FocusNote } from '../focus-notes.tsx';
 import { useApp, useShell, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { QuietButton, ToggleButton } from '../../base/buttons.tsx';
+import { Select } from '../../base/inputs.tsx';
 import { Save } from './save.tsx';
 import { DiagramViewport, useDiagramPanZoom } from './viewport.tsx';
 import { MarkTable } from './table.tsx';
@@ -69,14 +72,9 @@ function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>
         <p className="second st-means">{linkTerms(text.means)}</p>
         <FocusNote />
         <Tools tongue={context} weave={diagramStore} wide={wide} onWide={enlarge}>
-          <button
-            type="button"
-            className="toggle"
-            aria-pressed={asTable}
-            onClick={() => setAsTable(!asTable)}
-          >
+          <ToggleButton aria-pressed={asTable} onClick={() => setAsTable(!asTable)}>
             {text.table}
-          </button>
+          </ToggleButton>
         </Tools>
         {failed && <p role="alert">{text.failed}</p>}
         {reached !== null && <p className="second">{text.reading({ at: reached })}</p>}
@@ -101,7 +99,7 @@ function Tools(props: {
   readonly weave: DiagramStore;
   readonly wide: boolean;
   readonly onWide: (wide: boolean) => void;
-  readonly children: React.ReactNode;
+  readonly children: ReactNode;
 }) {
   const { says: text } = props.tongue;
   const { weave: diagramStore, wide } = props;
@@ -112,40 +110,26 @@ function Tools(props: {
   const { onZoom } = useDiagramPanZoom(diagramStore, null);
   return (
     <div className="st-tools">
-      <button
-        type="button"
-        className="toggle"
+      <ToggleButton
         aria-label={text.farther}
         disabled={span * 2 > SPAN_MAX}
         onClick={() => onZoom(0.5)}
       >
         −
-      </button>
-      <button
-        type="button"
-        className="toggle"
+      </ToggleButton>
+      <ToggleButton
         aria-label={text.nearer}
         disabled={span / 2 < SPAN_MIN}
         onClick={() => onZoom(2)}
       >
         +
-      </button>
-      <button
-        type="button"
-        className="toggle"
-        aria-pressed={end === null}
-        onClick={() => diagramStore.set({ end: null })}
-      >
+      </ToggleButton>
+      <ToggleButton aria-pressed={end === null} onClick={() => diagramStore.set({ end: null })}>
         {text.follow}
-      </button>
-      <button
-        type="button"
-        className="toggle"
-        aria-pressed={wide}
-        onClick={() => props.onWide(!wide)}
-      >
+      </ToggleButton>
+      <ToggleButton aria-pressed={wide} onClick={() => props.onWide(!wide)}>
         {text.wide}
-      </button>
+      </ToggleButton>
       {props.children}
     </div>
   );
@@ -178,50 +162,31 @@ function Filters({
     <fieldset className="st-filters">
       <legend>{text.show}</legend>
       {KINDS.map((kind) => (
-        <button
+        <ToggleButton
           key={kind}
-          type="button"
-          className="toggle"
+
           aria-pressed={kinds.includes(kind)}
           onClick={() => toggle(kind)}
         >
           {text.kinds[kind]}
-        </button>
+        </ToggleButton>
       ))}
-      <button
-        type="button"
-        className="toggle"
-        aria-pressed={folded}
-        onClick={() => diagramStore.set({ folded: !folded })}
-      >
+      <ToggleButton aria-pressed={folded} onClick={() => diagramStore.set({ folded: !folded })}>
         {text.fold}
-      </button>
+      </ToggleButton>
       <label>
         <span className="sr-only">{text.line}</span>
-        <select
+        <Select<number | ''>
           value={line ?? ''}
-          onChange={(event) =>
-            diagramStore.set({
-              line: event.target.value === '' ? null : Number(event.target.value),
-            })
-          }
-        >
-          <option value="">{text.everybody}</option>
-          {ends.map((end) => (
-            <option key={end} value={end}>
-              {endName(context, end)}
-            </option>
-          ))}
-        </select>
+          options={[
+            ['', text.everybody],
+            ...ends.map((end) => [end, endName(context, end)] as const),
+          ]}
+          onChange={(end) => diagramStore.set({ line: end === '' ? null : end })}
+        />
       </label>
       {operation !== 0 && (
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => diagramStore.set({ operation: 0 })}
-        >
-          {text.whole}
-        </button>
+        <QuietButton onClick={() => diagramStore.set({ operation: 0 })}>{text.whole}</QuietButton>
       )}
     </fieldset>
   );

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
 import { fineMoment } from '../../../i18n/format.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 import { selectionKey, diagramMarks } from './marks.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
@@ -47,9 +48,9 @@ export function MarkTable(props: {
         </tbody>
       </table>
       {marks.length > shown && (
-        <button type="button" className="link" onClick={() => setShown(shown + PAGE)}>
+        <LinkButton onClick={() => setShown(shown + PAGE)}>
           {text.more({ n: Math.min(PAGE, marks.length - shown) })}
-        </button>
+        </LinkButton>
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { factor } from '../../../i18n/format.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { Radio } from '../../base/inputs.tsx';
 
 const PRESETS = [1 / 25, 1 / 4, 1, 10, 100];
 
@@ -12,28 +13,21 @@ export function SpeedPanel() {
     <Panel title={words.speed.label}>
       <fieldset>
         <legend className="sr-only">{words.speed.label}</legend>
-        <label className="choice">
-          <input
-            type="radio"
-            name="speed"
-            checked={speed.auto}
-            onChange={() => actions.setSpeed('auto')}
-          />
+        <Radio name="speed" checked={speed.auto} onChange={() => actions.setSpeed('auto')}>
           {words.speed.auto} <small>{words.speed.autoMeans}</small>
-        </label>
+        </Radio>
         {PRESETS.map((preset) => (
-          <label key={preset} className="choice">
-            <input
-              type="radio"
-              name="speed"
-              checked={!speed.auto && speed.factor === preset}
-              onChange={() => actions.setSpeed(preset)}
-            />
+          <Radio
+            key={preset}
+            name="speed"
+            checked={!speed.auto && speed.factor === preset}
+            onChange={() => actions.setSpeed(preset)}
+          >
             {preset < 1 ? words.speed.slow({ factor: factor(preset) }) : factor(preset)}
             {preset < 1 && (
               <small>{words.speed.here({ millis: `${Math.round(preset * 1000)} ms` })}</small>
             )}
-          </label>
+          </Radio>
         ))}
       </fieldset>
     </Panel>

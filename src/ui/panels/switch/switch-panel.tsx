@@ -12,6 +12,7 @@ import { ModeIcon } from '../../base/icons/icons.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
+import { RowButton } from '../../base/buttons.tsx';
 import './switch-panel.css';
 
 export function SwitchPanel() {
@@ -34,10 +35,10 @@ export function SwitchPanel() {
     <Panel title={rule.switchNow}>
       <p>{text.lead}</p>
       {MODES.filter((mode) => mode !== now).map((mode) => (
-        <button
+        <RowButton
           key={mode}
-          type="button"
-          className="panel-row switch-to"
+
+          className="switch-to"
           disabled={obstacleTo(mode) !== null}
           onClick={() => choose(mode)}
         >
@@ -46,7 +47,7 @@ export function SwitchPanel() {
             <b>{text.to({ rule: rules[mode].term })}</b>
             <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode]?.[language]}</small>
           </span>
-        </button>
+        </RowButton>
       ))}
       <p className="second">{text.other}</p>
     </Panel>

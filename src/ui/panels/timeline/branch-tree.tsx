@@ -5,6 +5,7 @@ import type { BranchNode } from '../../../store/run/branch-tree.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { useTimelineText } from '../../text/time-kit.ts';
 import { branchDisplayNames } from '../../text/time-phrases.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 import type { Scale } from './scale.ts';
 
 /** Only this many of the newest branches are drawn, to keep the tree readable. */
@@ -138,14 +139,9 @@ function BranchRow({ future, name }: { readonly future: BranchNode; readonly nam
         {!onScreen && branch !== null && (
           <BranchButtons future={future} branch={branch} name={name} />
         )}
-        <button
-          type="button"
-          className="link"
-          aria-label={strings.renameNamed({ name })}
-          onClick={() => setNaming(true)}
-        >
+        <LinkButton aria-label={strings.renameNamed({ name })} onClick={() => setNaming(true)}>
           {strings.rename}
-        </button>
+        </LinkButton>
       </span>
     </li>
   );
@@ -164,22 +160,18 @@ function BranchButtons(props: {
   );
   return (
     <>
-      <button
-        type="button"
-        className="link"
+      <LinkButton
         aria-label={strings.showNamed({ name })}
         onClick={() => requestTimeline({ kind: 'open', branch })}
       >
         {strings.show}
-      </button>
-      <button
-        type="button"
-        className="link"
+      </LinkButton>
+      <LinkButton
         aria-label={held ? strings.comparison.endNamed({ name }) : strings.compareNamed({ name })}
         onClick={() => requestTimeline({ kind: 'compare', branch: held ? null : branch })}
       >
         {held ? strings.comparison.endShort : strings.compare}
-      </button>
+      </LinkButton>
     </>
   );
 }

@@ -8,6 +8,7 @@ import { useActions, useApp } from '../../base/context.ts';
 import { SORTS, sorted } from './differing.ts';
 import { useTimelineText } from '../../text/time-kit.ts';
 import { branchDisplayName } from '../../text/time-phrases.ts';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 
 /** Operations listed per category at first, and how many are added by each click on "more". */
 const MOST = 6;
@@ -39,16 +40,10 @@ export function BranchComparison({ futures }: { readonly futures: readonly Branc
         <p className="second">{comparison.working}</p>
       )}
       <div className="panel-buttons">
-        <button type="button" className="button quiet" onClick={showBoth}>
-          {comparison.both}
-        </button>
-        <button
-          type="button"
-          className="button quiet"
-          onClick={() => requestTimeline({ kind: 'compare', branch: null })}
-        >
+        <QuietButton onClick={showBoth}>{comparison.both}</QuietButton>
+        <QuietButton onClick={() => requestTimeline({ kind: 'compare', branch: null })}>
           {comparison.end}
-        </button>
+        </QuietButton>
       </div>
     </section>
   );
@@ -125,9 +120,9 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
       })}
       {list.length > most && (
         <li>
-          <button type="button" className="link" onClick={() => setMost(most + MORE)}>
+          <LinkButton onClick={() => setMost(most + MORE)}>
             {comparison.more({ n: list.length - most })}
-          </button>
+          </LinkButton>
         </li>
       )}
     </ul>

@@ -18,6 +18,7 @@ import {
   useCreateTimelineText,
 } from '../../text/time-kit.ts';
 import type { Catalogues } from '../../text/time-kit.ts';
+import { LinkButton } from '../../base/buttons.tsx';
 import { interventionTimes, evenScale, foldedScale, timelineSpan } from './scale.ts';
 import type { Scale } from './scale.ts';
 import { TimeSlider } from './slider.tsx';
@@ -114,9 +115,7 @@ function Now() {
       {first !== null && <p>{text.ofFirst({ rule: words.rules[first].term })}</p>}
       <b>{exactMoment(playhead)}</b>
       {cameFrom !== null && cameFrom > playhead && (
-        <button type="button" className="link" onClick={() => look(cameFrom)}>
-          {text.returnTo({ at: cameFrom })}
-        </button>
+        <LinkButton onClick={() => look(cameFrom)}>{text.returnTo({ at: cameFrom })}</LinkButton>
       )}
       <output>
         <span className="sr-only">{exactMoment(playhead)} </span>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { Micros } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
+import { Checkbox, Radio, Select } from '../../base/inputs.tsx';
 import { OriginNote } from './origin-note.tsx';
 import { Stepper } from './stepper.tsx';
 import type { Tuner } from './use-tunable.ts';
@@ -14,16 +15,17 @@ const DEADLINES: readonly Micros[] = [
 ];
 const MOST_RETRIES = 10;
 
-function Choice<T extends string | number>(props: {
+type Values = Tuner['tunable']['values'];
+
+function Choice<Field extends ModeField>(props: {
   readonly tuner: Tuner;
-  readonly field: ModeField;
+  readonly field: Field;
   readonly label: string;
   readonly term: string;
-  readonly value: T;
-  readonly options: readonly (readonly [value: T, says: string, gloss?: string])[];
-  readonly choose: (value: T) => void;
+  readonly options: readonly (readonly [value: Values[Field], says: string, gloss?: string])[];
   readonly children?: ReactNode;
 }) {
+  const { tuner, field } = props;
   const name = useId();
   return (
     <fieldset>
@@ -32,19 +34,18 @@ function Choice<T extends string | number>(props: {
       </legend>
       <div className="choices">
         {props.options.map(([value, text, gloss]) => (
-          <label key={value} className="choice">
-            <input
-              type="radio"
-              name={name}
-              checked={value === props.value}
-              onChange={() => props.choose(value)}
-            />
+          <Radio
+            key={String(value)}
+            name={name}
+            checked={value === tuner.tunable.values[field]}
+            onChange={() => tuner.set(field, value)}
+          >
             {text} {gloss !== undefined && <small>({gloss})</small>}
-          </label>
+          </Radio>
         ))}
       </div>
       {props.children}
-      <OriginNote tunable={props.tuner.tunable} field={props.field} />
+      <OriginNote tunable={tuner.tunable} field={field} />
     </fieldset>
   );
 }
@@ -65,12 +66,10 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
             field="quorum"
             label={text.stands}
             term={text.quorumTerm}
-            value={values.quorum}
             options={[
               ['strict', text.strictTerm, text.strict],
               ['sloppy', text.sloppyTerm, text.sloppy],
             ]}
-            choose={(value) => tuner.set('quorum', value)}
           >
             {idle && <p className="second">{text.sloppyIdle}</p>}
           </Choice>
@@ -79,24 +78,21 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
             field="readRepair"
             label={text.repair}
             term={text.repairTerm}
-            value={values.readRepair}
             options={(['off', 'async', 'blocking'] as const).map((kind) => [
               kind,
               text.repairs[kind],
             ])}
-            choose={(value) => tuner.set('readRepair', value)}
           />
         </>
       )}
       <AntiEntropyControl tuner={tuner} />
-      <label className="choice hints">
-        <input
-          type="checkbox"
-          checked={values['dynamo.hintedHandoff']}
-          onChange={({ target }) => tuner.set('dynamo.hintedHandoff', target.checked)}
-        />
+      <Checkbox
+        className="hints"
+        checked={values['dynamo.hintedHandoff']}
+        onChange={(checked) => tuner.set('dynamo.hintedHandoff', checked)}
+      >
         <b>{text.hintsTerm}</b> <small>({text.hints})</small>
-      </label>
+      </Checkbox>
       <OriginNote tunable={tuner.tunable} field="dynamo.hintedHandoff" />
       {!serial && (
         <Choice
@@ -104,9 +100,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
           field="dynamo.stamp"
           label={text.stamp}
           term={text.stampTerm}
-          value={values['dynamo.stamp']}
           options={(['coordinator', 'client'] as const).map((kind) => [kind, text.stamps[kind]])}
-          choose={(value) => tuner.set('dynamo.stamp', value)}
         >
           <p className="second">{text.stampMeans[values['dynamo.stamp']]}</p>
         </Choice>
@@ -126,9 +120,7 @@ function AntiEntropyControl({ tuner }: { readonly tuner: Tuner }) {
       field="dynamo.antiEntropyInterval"
       label={text.compare}
       term={text.compareTerm}
-      value={now}
       options={offered.map((every) => [every, every === 0 ? text.never : text.every({ every })])}
-      choose={(value) => tuner.set('dynamo.antiEntropyInterval', value)}
     />
   );
 }
@@ -138,24 +130,19 @@ function ClientTimeoutControl({ tuner }: { readonly tuner: Tuner }) {
   const { clients, deadline, retries } = tuner.tunable.patience;
   if (clients.length === 0) return null;
   const offered = [...new Set([...DEADLINES, ...(deadline === null ? [] : [deadline])])];
+  const options = offered
+    .sort((a, b) => a - b)
+    .map((time) => [time, text.atMost({ time })] as const);
   return (
     <>
       <h3>{text.patience}</h3>
       <label className="field">
         {text.deadlineTerm} <small>({text.deadline})</small>
-        <select
+        <Select<number | ''>
           value={deadline ?? ''}
-          onChange={({ target }) => tuner.wait('deadline', Number(target.value))}
-        >
-          {deadline === null && <option value="">{text.differs}</option>}
-          {offered
-            .sort((a, b) => a - b)
-            .map((time) => (
-              <option key={time} value={time}>
-                {text.atMost({ time })}
-              </option>
-            ))}
-        </select>
+          options={deadline === null ? [['', text.differs], ...options] : options}
+          onChange={(time) => tuner.wait('deadline', Number(time))}
+        />
       </label>
       <div className="field retries">
         <span>

@@ -1,5 +1,4 @@
 import { useId } from 'react';
-import type { ConsistencyLevelName } from '../../../engine/index.ts';
 import { OriginNote } from './origin-note.tsx';
 import { Stepper } from './stepper.tsx';
 import type { Tuner } from './use-tunable.ts';
@@ -31,30 +30,18 @@ export function LevelControl({
       />
       <div className="level-names">
         {levels.map((level) => (
-          <LevelChip
-            key={level}
-            name={name}
-            level={level}
-            chosen={value === level}
-            choose={() => tuner.setLevel(field, level)}
-          />
+          <label key={level} className="level-name" data-checked={value === level}>
+            <input
+              type="radio"
+              name={name}
+              checked={value === level}
+              onChange={() => tuner.setLevel(field, level)}
+            />
+            {level}
+          </label>
         ))}
       </div>
       <OriginNote tunable={tuner.tunable} field={field} />
     </fieldset>
-  );
-}
-
-function LevelChip(props: {
-  readonly name: string;
-  readonly level: ConsistencyLevelName;
-  readonly chosen: boolean;
-  readonly choose: () => void;
-}) {
-  return (
-    <label className="level-name" data-checked={props.chosen}>
-      <input type="radio" name={props.name} checked={props.chosen} onChange={props.choose} />
-      {props.level}
-    </label>
   );
 }

@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
+import { ToggleButton } from '../../base/buttons.tsx';
 import type { Tuner } from './use-tunable.ts';
 import { useTunableWords } from './words.ts';
 import '../../base/panel/inside.css';
@@ -16,15 +17,13 @@ export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
       <ul className="quorum-presets">
         {presets.map((preset) => (
           <li key={preset.id}>
-            <button
-              type="button"
-              className="toggle"
+            <ToggleButton
               aria-pressed={isPresetInForce(tuner.tunable, preset)}
               aria-describedby={`${id}-${preset.id}`}
               onClick={() => tuner.applyPreset(preset)}
             >
               {text.presets[preset.id].name}
-            </button>
+            </ToggleButton>
             <span id={`${id}-${preset.id}`}>
               <b>
                 {preset.read === 'SERIAL' ? preset.read : `R ${preset.read}, W ${preset.write}`},{' '}

@@ -12,6 +12,7 @@ import { loadTunable } from '../../../i18n/catalogues.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
+import { QuietButton } from '../../base/buttons.tsx';
 import { QuorumReplicaTiles, ReplicationFactorControl } from './replicas.tsx';
 import { LevelControl } from './level.tsx';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from './pinned.ts';
@@ -150,9 +151,9 @@ function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
         <AdvancedQuorumSettings tuner={tuner} />
       </details>
       <div className="panel-buttons">
-        <button type="button" className="button quiet" disabled={untouched} onClick={tuner.reset}>
+        <QuietButton disabled={untouched} onClick={tuner.reset}>
           {text.reset}
-        </button>
+        </QuietButton>
       </div>
     </>
   );

@@ -26,6 +26,7 @@ import type { OperationProofRole } from '../operations/operations.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { MergedRun } from '../../proof/merged-run.tsx';
+import { Button, RowButton } from '../../base/buttons.tsx';
 import { GoodRun } from './good-run.tsx';
 import { MessagesRow } from '../space-time/messages-row.tsx';
 
@@ -147,13 +148,9 @@ function Proof({
       <p>{proof.cause}</p>
       {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
       {proof.fine !== null && <p>{proof.fine}</p>}
-      <button
-        type="button"
-        className="button proof-show"
-        onClick={() => showMoment(app, screen, violation)}
-      >
+      <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>
         {strings.show}
-      </button>
+      </Button>
       <details className="proof-table">
         <summary>{strings.asTable}</summary>
         <OperationTable operations={inOrder(proof)} roles={rolesOf(strings, proof)} />
@@ -253,17 +250,12 @@ function ViolationList({
       <ol className="plain-list">
         {listed.map((violation) => (
           <li key={violation.at}>
-            <button
-              type="button"
-              className="panel-row"
-              aria-current={violation === shown}
-              onClick={() => choose(violation.at)}
-            >
+            <RowButton aria-current={violation === shown} onClick={() => choose(violation.at)}>
               <b>{runHeadline(evidence, violation)}</b>
               <small>
                 {strings.at({ at: violation.time })} {causeText(strings, evidence, violation, acts)}
               </small>
-            </button>
+            </RowButton>
           </li>
         ))}
       </ol>

@@ -5,11 +5,12 @@ import type {
 } from '../../../engine/index.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { operationName } from '../../text/parts.ts';
-import { FactTable, RowTable } from '../../base/facts.tsx';
+import { FactTable, RowTable, TitledTable } from '../../base/facts.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import { useMessages } from '../../base/context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { Acceptors, Proposers } from './paxos-inspector.tsx';
+import type { DynamoProps } from './paxos-inspector.tsx';
 
 /** Maximum number of keys in the all-replicas table, so that differences stay easy to spot. */
 const COMPARED = 8;
@@ -54,22 +55,15 @@ function useMoney(): (data: number | null) => string {
   return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ sees: data }));
 }
 
-function Versions({
-  seen,
-  inside,
-}: {
-  readonly seen: InspectorContext;
-  readonly inside: DynamoInspection;
-}) {
+function Versions({ seen, inside }: DynamoProps) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
   const { versions, keys } = inside;
   return (
     <>
-      <h3>{inspector.versions}</h3>
-      <p className="second">{inspector.versionsMean}</p>
-      <RowTable
+      <TitledTable
         caption={inspector.versions}
+        means={inspector.versionsMean}
         heads={[inspector.record, inspector.value, inspector.writtenBy, inspector.stamp]}
         rows={versions.map((version) => ({
           id: version.key,
@@ -88,13 +82,7 @@ function Versions({
   );
 }
 
-function Hints({
-  seen,
-  inside,
-}: {
-  readonly seen: InspectorContext;
-  readonly inside: DynamoInspection;
-}) {
+function Hints({ seen, inside }: DynamoProps) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
   const { hints, hintCount } = inside;
@@ -129,8 +117,7 @@ function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   const compared = keys.slice(0, COMPARED);
   return (
     <>
-      <h3>{inspector.copies}</h3>
-      <RowTable
+      <TitledTable
         caption={inspector.copies}
         heads={[inspector.which, ...compared]}
         rows={insides.map((inside, replica) => ({
@@ -152,13 +139,7 @@ function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   );
 }
 
-function Peers({
-  seen,
-  inside,
-}: {
-  readonly seen: InspectorContext;
-  readonly inside: DynamoInspection;
-}) {
+function Peers({ seen, inside }: DynamoProps) {
   const { inspector } = seen.tongue.inside;
   const { replicas } = seen.inspection;
   const rows = inside.roots.map(({ peer, root }) => {
@@ -170,10 +151,9 @@ function Peers({
   });
   return (
     <>
-      <h3>{inspector.compare}</h3>
-      <p className="second">{inspector.compareMeans}</p>
-      <RowTable
+      <TitledTable
         caption={inspector.compare}
+        means={inspector.compareMeans}
         heads={[inspector.other, inspector.belief, inspector.root]}
         rows={rows.map(({ peer, same, belief }) => ({
           id: peer,

@@ -1,13 +1,13 @@
 /** Inspector sections for Paxos: what a replica has promised and accepted, and what it is proposing. */
 import type { DynamoInspection } from '../../../engine/index.ts';
-import { RowTable } from '../../base/facts.tsx';
+import { TitledTable } from '../../base/facts.tsx';
 import { operationName } from '../../text/parts.ts';
 import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
 import type { InspectorContext } from '../inspector-context.ts';
 
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
 
-interface Props {
+export interface DynamoProps {
   readonly seen: InspectorContext;
   readonly inside: DynamoInspection;
 }
@@ -16,7 +16,7 @@ export function Acceptors({
   seen,
   inside: { acceptors, acceptorCount },
   money,
-}: Props & { readonly money: (data: number | null) => string }) {
+}: DynamoProps & { readonly money: (data: number | null) => string }) {
   const { inspector, paxos } = seen.tongue.inside;
   const text = paxos.inspector;
   if (acceptors.length === 0) return null;
@@ -35,10 +35,9 @@ export function Acceptors({
   });
   return (
     <>
-      <h3>{text.acceptor}</h3>
-      <p className="second">{text.acceptorMeans}</p>
-      <RowTable
+      <TitledTable
         caption={text.acceptor}
+        means={text.acceptorMeans}
         heads={[inspector.record, text.promised, text.accepted, text.proposal]}
         rows={rows}
       />
@@ -49,7 +48,7 @@ export function Acceptors({
   );
 }
 
-export function Proposers({ seen, inside: { proposers } }: Props) {
+export function Proposers({ seen, inside: { proposers } }: DynamoProps) {
   const { feed, paxos } = seen.tongue.inside;
   const text = paxos.inspector;
   if (proposers.length === 0) return null;
@@ -67,13 +66,10 @@ export function Proposers({ seen, inside: { proposers } }: Props) {
     };
   });
   return (
-    <>
-      <h3>{text.proposer}</h3>
-      <RowTable
-        caption={text.proposer}
-        heads={[text.request, text.ballot, text.round]}
-        rows={rows}
-      />
-    </>
+    <TitledTable
+      caption={text.proposer}
+      heads={[text.request, text.ballot, text.round]}
+      rows={rows}
+    />
   );
 }

@@ -2,9 +2,10 @@ import { useState } from 'react';
 import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 import { operationName } from '../../text/parts.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { FactTable, RowTable } from '../../base/facts.tsx';
+import { FactTable, TitledTable } from '../../base/facts.tsx';
 import type { Fact } from '../../base/facts.tsx';
 import { linkTerms } from '../../base/terms.tsx';
+import { ToolButton } from '../../base/buttons.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';
@@ -53,17 +54,14 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
       {inside && <FactTable caption={inspector.state} facts={stateFacts(seen, inside)} />}
       {inside && <Entries seen={seen} cells={rows[seen.self] ?? []} />}
       {inside && inside.match.length > 0 && (
-        <>
-          <h3>{inspector.match}</h3>
-          <RowTable
-            caption={inspector.match}
-            heads={[inspector.follower, inspector.upTo]}
-            rows={inside.match.map(({ replica, index }) => ({
-              id: replica,
-              cells: [seen.nameOf(replica), index],
-            }))}
-          />
-        </>
+        <TitledTable
+          caption={inspector.match}
+          heads={[inspector.follower, inspector.upTo]}
+          rows={inside.match.map(({ replica, index }) => ({
+            id: replica,
+            cells: [seen.nameOf(replica), index],
+          }))}
+        />
       )}
     </>
   );
@@ -83,9 +81,7 @@ function LogsHead({
   return (
     <div className="logs-head">
       <h3>{inspector.logs}</h3>
-      <button
-        type="button"
-        className="tool"
+      <ToolButton
         aria-label={inspector.older}
         disabled={older === null}
         onClick={older ?? undefined}
@@ -93,16 +89,14 @@ function LogsHead({
         <span className="logs-older">
           <ToolIcon kind="onward" />
         </span>
-      </button>
-      <button
-        type="button"
-        className="tool"
+      </ToolButton>
+      <ToolButton
         aria-label={inspector.newer}
         disabled={newer === null}
         onClick={newer ?? undefined}
       >
         <ToolIcon kind="onward" />
-      </button>
+      </ToolButton>
     </div>
   );
 }
@@ -211,22 +205,19 @@ function Entries({
   const held = cells.filter(({ entry }) => entry !== null).toReversed();
   if (held.length === 0) return null;
   return (
-    <>
-      <h3>{inspector.entries}</h3>
-      <RowTable
-        caption={inspector.entries}
-        heads={[inspector.entry, inspector.term, inspector.what]}
-        rows={held.map(({ index, entry, state }) => ({
-          id: index,
-          cells: [
-            index,
-            entry?.term,
-            <span key="what">
-              {entry && entryName(seen, entry)} <small>{inspector.states[state]}</small>
-            </span>,
-          ],
-        }))}
-      />
-    </>
+    <TitledTable
+      caption={inspector.entries}
+      heads={[inspector.entry, inspector.term, inspector.what]}
+      rows={held.map(({ index, entry, state }) => ({
+        id: index,
+        cells: [
+          index,
+          entry?.term,
+          <span key="what">
+            {entry && entryName(seen, entry)} <small>{inspector.states[state]}</small>
+          </span>,
+        ],
+      }))}
+    />
   );
 }
