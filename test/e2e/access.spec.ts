@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
+import { axeViolations } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
-import { openMenu, rowOf } from './steps/page.ts';
+import { openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const LANGUAGES = process.env['PROVE']
@@ -28,7 +28,6 @@ for (const [language, tag] of LANGUAGES) {
       );
       // Blur first: a focused control would consume the Enter key.
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      await injectAxe(page);
       const found: string[] = [];
       for (const beat of BEATS) {
         await fastForwardTo(page, beat);
@@ -41,13 +40,7 @@ for (const [language, tag] of LANGUAGES) {
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<void>])[] = [
   ['more', (page) => openMenu({ page })],
-  [
-    'a link or a file',
-    async (page) => {
-      await openMenu({ page });
-      await rowOf({ page }, 'Open a link or a file').click();
-    },
-  ],
+  ['a link or a file', (page) => openFromMenu({ page }, 'Open a link or a file')],
   [
     'the numbers of the rule',
     async (page) => {
@@ -56,20 +49,8 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
       await page.getByText('Sloppy quorum, repair and timeouts').click();
     },
   ],
-  [
-    'about',
-    async (page) => {
-      await openMenu({ page });
-      await rowOf({ page }, 'About this run').click();
-    },
-  ],
-  [
-    'keys',
-    async (page) => {
-      await openMenu({ page });
-      await rowOf({ page }, 'Keys').click();
-    },
-  ],
+  ['about', (page) => openFromMenu({ page }, 'About this run')],
+  ['keys', (page) => openFromMenu({ page }, 'Keys')],
   ['the timeline', (page) => page.keyboard.press('t')],
   ['share', (page) => page.getByRole('button', { name: 'Share' }).click()],
   ['speed', (page) => page.getByRole('button', { name: /^Speed/ }).click()],
@@ -84,7 +65,6 @@ test('free play and every panel pass axe, and panels trap and restore focus @tou
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openRun(page, runOf('ap'), 6_000_000);
-  await injectAxe(page);
   const found = (await axeViolations(page)).map((finding) => `free play: ${finding}`);
   for (const [name, open] of PANELS) {
     // The keyboard shortcuts panel is not offered on mobile.
@@ -120,13 +100,11 @@ test('Shift+Tab in a long panel never leaves the focused control under the panel
   page,
 }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
-  await openMenu({ page });
-  await rowOf({ page }, 'Quorum settings').click();
+  await openFromMenu({ page }, 'Quorum settings');
   await page.getByText('Sloppy quorum, repair and timeouts').click();
   const dialog = page.getByRole('dialog');
   const control = dialog.getByRole('button', { name: /Read quorum.*One more/ });
-  await control.focus();
-  await page.keyboard.press('Tab');
+  await control.press('Tab');
   await control.evaluate((element) => {
     element.closest('dialog')!.scrollBy(0, element.getBoundingClientRect().top);
   });
@@ -148,7 +126,6 @@ for (const [language, tag] of [
     await openMenu({ page });
     await page.getByRole('button', { name: language }).click();
     await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    await injectAxe(page);
     const found = await axeViolations(page);
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -195,8 +172,7 @@ test('touch targets measure at least 24 px @touch', async ({ page }) => {
 test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
   page,
 }) => {
-  await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000)}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 6_000_000)}`);
   await page.locator('.lent-play').waitFor();
   const stops: string[] = [];
   for (let press = 0; press < 60; press++) {

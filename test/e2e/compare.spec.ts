@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as says } from '../../src/i18n/compare/en.ts';
 import { personName } from '../../src/i18n/names.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -14,11 +14,7 @@ import { expect, test } from './steps/test.ts';
 
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
 
-async function compared(page: Page): Promise<Visit> {
-  const visit = await on.visit(page);
-  await on.skip(visit);
-  return beside(visit);
-}
+const compared = async (page: Page): Promise<Visit> => beside(await on.freePlay(page));
 
 async function beside(visit: Visit): Promise<Visit> {
   const { page } = visit;
@@ -39,8 +35,7 @@ const figure = (within: Locator, label: string): Locator =>
     .locator('b');
 
 test('one press shows all three modes side by side, without scrolling', async ({ page }) => {
-  const visit = await on.visit(page);
-  await on.skip(visit, { traffic: true });
+  const visit = await on.freePlay(page, { traffic: true });
   await expect(on.traffic(visit, 'light')).toBeChecked();
   await page.keyboard.press('1');
   await beside(visit);
@@ -55,8 +50,7 @@ test('one press shows all three modes side by side, without scrolling', async ({
     expect(new Set(tops).size).toBe(1);
   }
   expect(await layoutDefects(page)).toEqual([]);
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await page.setViewportSize({ width: 360, height: 640 });
   await page.getByRole('button', { name: says.close }).click();
   await beside(visit);
@@ -64,7 +58,7 @@ test('one press shows all three modes side by side, without scrolling', async ({
   await expect(figure(results, 'p99')).toHaveCount(2);
   await expect(results).toBeInViewport({ ratio: 1 });
   expect(await layoutDefects(page)).toEqual([]);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 });
 
 test('a cut and a payment apply to all compared runs @prove', async ({ page }) => {
@@ -96,8 +90,7 @@ test('a cut and a payment apply to all compared runs @prove', async ({ page }) =
   };
   await expectFigures();
   await page.keyboard.press(' ');
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   await page.reload();
   await expectFigures();
@@ -123,8 +116,7 @@ test('each compared run shows its correct mode while still being simulated @prov
 
 test('the banner shown while viewing the past covers no control @prove', async ({ page }) => {
   const visit = await compared(page);
-  await page.getByRole('slider').focus();
-  await page.keyboard.press('ArrowLeft');
+  await page.getByRole('slider').press('ArrowLeft');
   const notice = page.locator('.time-past');
   const covered = () =>
     notice.evaluate((plate) => {
@@ -179,8 +171,7 @@ test('presenter view shows the fastest mode and the site names in large type @pr
   page,
 }) => {
   const visit = await compared(page);
-  await on.openMenu(visit);
-  await on.rowOf(visit, visit.words.doors.room).click();
+  await on.openFromMenu(visit, visit.words.doors.room);
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await pay(visit, 'asha', 400).click();
   const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);

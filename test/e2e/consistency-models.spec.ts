@@ -5,8 +5,8 @@ import { writeHistories } from '../../src/history-io/write.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
-import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import {
   CHECKER_CATALOGUES,
   violatedModelsIn,
@@ -23,8 +23,7 @@ const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
 async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'): Promise<Locator> {
   const { duration } = createSimulation(run).scenario;
   await presetLanguage(page, language, true);
-  await page.goto(`./#${fragmentOf(run, duration)}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragmentOf(run, duration)}`);
   return openModels(page, language);
 }
 
@@ -56,8 +55,7 @@ PINNED_RUNS.forEach(({ what, run, broken }, at) => {
       const station = panel.getByRole('listitem').filter({ hasText: ladder.models[model].name });
       await expect(station.getByText(ladder.standings.broken, { exact: true })).toBeVisible();
     }
-    await injectAxe(page);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
   });
 });
 

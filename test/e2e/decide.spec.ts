@@ -1,16 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DEFAULT_DECISION } from '../../src/engine/internal.ts';
 import { en as text } from '../../src/i18n/decide/en.ts';
 import { hi } from '../../src/i18n/decide/hi.ts';
 import { en as grid } from '../../src/i18n/grid/en.ts';
 import { encodeDecision } from '../../src/share/decision.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { axeViolations } from './steps/axe.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { download } from './steps/elements.ts';
 
 const MEASURING = { timeout: 180_000 };
 test.describe.configure({ timeout: 400_000 });
@@ -45,15 +45,13 @@ test('four actions lead from the playground to a report of two pages, whose figu
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 
   await page.getByText(text.take.title).click();
-  const saving = page.waitForEvent('download');
-  await on.button({ page }, text.take.json).click();
-  const saved = readFileSync(await (await saving).path(), 'utf8');
+  const saved = await download(on.button({ page }, text.take.json));
   const [, ...argv] = (await page.locator('.printed code').textContent())!.split(' ');
   const launcher = new URL('../../src/cli/launch.mjs', import.meta.url).pathname;
   const { stdout } = spawnSync(process.execPath, [launcher, ...argv.slice(0, -1), '--json'], {
     encoding: 'utf8',
   });
-  expect(saved).toBe(stdout);
+  expect(saved.toString()).toBe(stdout);
 
   await page.reload();
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
@@ -78,7 +76,6 @@ test('on a phone a cell lists its cities and opens its run, and Back returns to 
   const cell = page.getByRole('button', { name: /^मुंबई, दिल्ली का लिंक टूटा, Raft/ });
   await cell.click();
   await expect(page.getByRole('row', { name: /^दिल्ली 0%/ })).toBeInViewport();
-  await injectAxe(page);
   expect([...(await axeViolations(page)), ...(await layoutDefects(page))]).toEqual([]);
   await on.button({ page }, hi.cell.see).click();
   await expect(page.locator('.map-sign[data-host="delhi"]').first()).toBeVisible();

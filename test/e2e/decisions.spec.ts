@@ -1,4 +1,4 @@
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -13,8 +13,7 @@ test('the slider that moves a scenario’s decision in time keeps its value afte
   const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
   const row = page.getByRole('listitem').filter({ has: slider });
   await expect(row).toContainText(/refused (\d+) of \1 requests/);
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   await slider.press('ArrowRight');
   await slider.press('ArrowRight');
@@ -43,8 +42,7 @@ test('the strategy comparison grid fits a small screen, and a cell opens its run
   const cell = page.getByRole('button', { name: /^4G, AP, storm\. Payment/ });
   await expect(cell).toBeInViewport({ ratio: 1, timeout: 60_000 });
   await page.getByRole('button', { name: 'Stop' }).click();
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   const [violations] = /Violations: \d+/.exec((await cell.textContent())!)!;
   await cell.click();

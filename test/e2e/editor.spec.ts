@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Micros, Run, Scenario } from '../../src/engine/index.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { decodeLink } from '../../src/share/link.ts';
@@ -8,8 +7,15 @@ import { en } from '../../src/i18n/editor/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { commandJson } from '../cli/command.ts';
-import { waitForFreePlay, expectHash, readShareLink } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import {
+  expectHash,
+  openFreePlay,
+  readShareLink,
+  reloadFreePlay,
+  replayed,
+  waitForFreePlay,
+} from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
 import { presetLanguage } from './steps/languages.ts';
@@ -20,9 +26,8 @@ const button = (within: Locator, name: string): Locator =>
 const item = (section: Locator, name: string): Locator =>
   section.getByRole('group', { name, exact: true });
 
-async function hashesInNode(run: Run, until: Micros): Promise<{ prefix: number; trace: string }> {
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
+function hashesInNode(run: Run, until: Micros): { prefix: number; trace: string } {
+  const simulation = replayed(run, until);
   return { prefix: simulation.prefixHash(), trace: simulation.traceHash() };
 }
 
@@ -104,8 +109,7 @@ test('a scenario built in the editor has the same hash in the page and on the CL
       ? { width: 360, height: 640 }
       : { width: 1280, height: 720 },
   );
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const editor = await openEditor(page);
   await build(page, editor);
   await expect(editor.getByText(en.runs)).toBeVisible();
@@ -131,7 +135,7 @@ test('a scenario built in the editor has the same hash in the page and on the CL
   await runIt(page, editor);
   const here = await readShareLink(page);
   expect(here.link.run).toEqual(run);
-  const node = await hashesInNode(run, here.link.playhead);
+  const node = hashesInNode(run, here.link.playhead);
   expect(here.link.prefixHash).toBe(node.prefix);
   await expectHash(page, node.trace);
 
@@ -141,8 +145,7 @@ test('a scenario built in the editor has the same hash in the page and on the CL
     expect(report.traceHash, source.slice(0, 40)).toBe(node.trace);
   }
 
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   await expectHash(page, node.trace);
 
   const again = await openEditor(page);
@@ -150,20 +153,18 @@ test('a scenario built in the editor has the same hash in the page and on the CL
   await runIt(page, again);
   const opened = await readShareLink(page);
   expect(opened.link.run).toEqual(run);
-  expect(opened.link.prefixHash).toBe((await hashesInNode(run, opened.link.playhead)).prefix);
+  expect(opened.link.prefixHash).toBe(hashesInNode(run, opened.link.playhead).prefix);
 
   await page.goto('about:blank');
-  await page.goto(`./${new URL(url).hash}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./${new URL(url).hash}`);
   const byLink = await readShareLink(page);
-  expect(byLink.link.prefixHash).toBe((await hashesInNode(run, byLink.link.playhead)).prefix);
+  expect(byLink.link.prefixHash).toBe(hashesInNode(run, byLink.link.playhead).prefix);
 });
 
 test('an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
   page,
 }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const editor = await openEditor(page);
   const cables = await unfold(page, editor, 'fibres');
   await press(page, cables.locator('summary', { hasText: words.fibres.harbour }));
@@ -205,35 +206,28 @@ test('an invalid value is reported at its field, disables Run, and can be undone
 test('moving a site, removing a host and running the scenario work by keyboard alone @prove', async ({
   page,
 }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Vashi' }) });
-  await handle.focus();
-  await page.keyboard.press('ArrowRight');
+  await handle.press('ArrowRight');
   await page.keyboard.press('Shift+ArrowDown');
   await expect(editor.getByText(/^Vashi: 73\.\d+° east, 19\.0\d+° north\.$/)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(editor.getByLabel(en.fields.lon)).toBeFocused();
-  await button(editor, en.add.site).focus();
-  await page.keyboard.press('Enter');
+  await button(editor, en.add.site).press('Enter');
   const added = editor.locator('details.edit-item > summary', { hasText: 'place-1' });
   await expect(added).toBeFocused();
-  await button(editor, en.undo).focus();
-  await page.keyboard.press('Enter');
+  await button(editor, en.undo).press('Enter');
   await expect(added).toHaveCount(0);
   const machines = editor.locator('details.edit-section > summary', {
     hasText: en.sections.hosts,
   });
-  await machines.focus();
-  await page.keyboard.press('Enter');
+  await machines.press('Enter');
   const vashi = machines
     .locator('xpath=..')
     .locator('details.edit-item > summary', { hasText: 'Vashi' });
-  await vashi.focus();
-  await page.keyboard.press('Enter');
-  await button(editor, en.remove({ what: en.things.hosts({ name: 'Vashi' }) })).focus();
-  await page.keyboard.press('Enter');
+  await vashi.press('Enter');
+  await button(editor, en.remove({ what: en.things.hosts({ name: 'Vashi' }) })).press('Enter');
   // The Remove button disappears with its host, so focus moves to the section's heading.
   await expect(machines).toBeFocused();
   const file = await saved(page, button(editor, en.save));
@@ -241,8 +235,7 @@ test('moving a site, removing a host and running the scenario work by keyboard a
   expect(scenario.hosts.map(({ id }) => id)).not.toContain('vashi');
   expect(scenario.services['main']!.hosts).toHaveLength(4);
   expect(scenario.sites[4]!.lon).toBeGreaterThan(72.9986);
-  await button(editor, en.run).focus();
-  await page.keyboard.press('Enter');
+  await button(editor, en.run).press('Enter');
   await expect(editor).toHaveCount(0);
   await waitForFreePlay(page);
   await expect(async () => {
@@ -253,8 +246,7 @@ test('moving a site, removing a host and running the scenario work by keyboard a
 test('a half-typed name survives Escape, and the draft survives a reload @prove', async ({
   page,
 }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const editor = await openEditor(page);
   const cuts = await unfold(page, editor, 'cuts');
   await press(page, button(cuts, en.add.cut));
@@ -262,22 +254,19 @@ test('a half-typed name survives Escape, and the draft survives a reload @prove'
   await name.fill('the-tip');
   await page.keyboard.press('Escape');
   await expect(editor).toHaveCount(0);
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   const again = await openEditor(page);
   await unfold(page, again, 'cuts');
   await expect(again.getByText('the-tip', { exact: true })).toBeVisible();
   // One undo restores the running scenario, after which no draft is stored.
   await press(page, button(again, en.undo));
   await expect(again.getByText('the-tip', { exact: true })).toHaveCount(0);
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   await expect(button(await openEditor(page), en.undo)).toBeDisabled();
 });
 
 test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Worli' }) });
   await handle.scrollIntoViewIfNeeded();
@@ -309,9 +298,7 @@ for (const { id: language } of LANGUAGE_CHOICES.filter(
     page,
   }) => {
     await presetLanguage(page, language, true);
-    await page.goto('./?embed');
-    await waitForFreePlay(page);
-    await injectAxe(page);
+    await openFreePlay(page);
     const text = EDITOR_WORDS[language];
     const editor = await openEditor(page, language);
     await editor.getByLabel(text.begin.label).selectOption('mumbai-island-cut');
@@ -322,10 +309,10 @@ for (const { id: language } of LANGUAGE_CHOICES.filter(
       const first = section.locator('details.edit-item > summary').first();
       if ((await first.count()) > 0) await press(page, first);
     }
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     await editor.getByLabel(text.fields.detectionDelay).fill('');
     await expect(button(editor, text.run)).toBeDisabled();
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     const width = await editor.evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth);
     expect(width).toBe(0);
   });

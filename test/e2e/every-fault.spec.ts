@@ -3,9 +3,8 @@
  * shared link replays identically in Node and in a fresh page. `npm test` rotates the input methods over the
  * faults; `prove` tests every combination.
  */
-import { createSimulation } from '../../src/engine/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { expectHash, openRun, runOf, readShareLink } from './run-by-link.ts';
+import { expectSameReplay, openRun, readShareLink, runOf } from './run-by-link.ts';
 import { INITIAL_FAULTS, FAULT_CASES, UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import type { FaultCase } from './steps/faults.ts';
 import { expect, test } from './steps/test.ts';
@@ -46,14 +45,11 @@ INPUT_METHODS.forEach((way, turn) => {
     for (const fault of deeds) await test.step(fault.name, () => applyUndoRedo(user, fault));
     await user.close();
 
-    const { fragment, link } = await readShareLink(page);
-    const kinds = link.run.interventions.slice(INITIAL_FAULTS.length).map(({ kind }) => kind);
+    const shared = await readShareLink(page);
+    const kinds = shared.link.run.interventions
+      .slice(INITIAL_FAULTS.length)
+      .map(({ kind }) => kind);
     expect(kinds).toEqual(deeds.flatMap((fault) => fault.kinds(way)));
-    const again = createSimulation(link.run);
-    again.runUntil(link.playhead);
-    expect(again.prefixHash()).toBe(link.prefixHash);
-    await page.goto('about:blank');
-    await page.goto(`./#${fragment}`);
-    await expectHash(page, again.traceHash());
+    await expectSameReplay(page, shared);
   });
 });

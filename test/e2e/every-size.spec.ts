@@ -10,7 +10,7 @@ import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
 import type { PanelId } from '../../src/store/state/panels.ts';
 import type { LinkContent } from '../../src/share/link.ts';
-import { waitForFreePlay, fragmentOf, partitionTimeline, openRun, runOf } from './run-by-link.ts';
+import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { presetLanguage } from './steps/languages.ts';
@@ -264,8 +264,7 @@ test.describe('layout at every screen and font size', () => {
       page,
     }) => {
       await presetLanguage(page, language, false);
-      await page.goto(`./#${fragmentOf(BILLED, 41_000_000)}`);
-      await waitForFreePlay(page);
+      await openFreePlay(page, `./#${fragmentOf(BILLED, 41_000_000)}`);
       await page.locator('.lent-play + button').click();
       const found: string[] = [];
       for (const [index, client] of ['kabir', 'kabir-card', 'kabir-neft'].entries()) {
@@ -284,8 +283,7 @@ test.describe('layout at every screen and font size', () => {
       const found: string[] = [];
       for (const [state, run, at, more] of STATES) {
         await page.goto('about:blank');
-        await page.goto(`./#${fragmentOf(run, at, more)}`);
-        await waitForFreePlay(page);
+        await openFreePlay(page, `./#${fragmentOf(run, at, more)}`);
         // The shared-link banner is lazy-loaded.
         await expect(page.locator('.lent-sent')).toBeVisible();
         if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);

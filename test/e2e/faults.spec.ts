@@ -1,21 +1,19 @@
 import type { Locator, Page } from '@playwright/test';
-import { createSimulation } from '../../src/engine/index.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { expectHash, openRun, runOf, readShareLink } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { draw, finger, loopAround, mouse, rendered } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { dialog, sign } from './steps/elements.ts';
 
 const START = 1_000_000;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator => page.getByRole('dialog');
 const bar = (page: Page, name: string): Locator =>
   page.locator('footer.bar').getByRole('button', { name });
-const sign = (page: Page, host: string): Locator => page.locator(`.map-sign[data-host=${host}]`);
 const cable = (page: Page, fibre: string): Locator =>
   page.locator(`.map-cable[data-fibre=${fibre}]`);
 const menu = (page: Page, thing: string): Locator =>
@@ -114,8 +112,7 @@ test('the fault panel applies each fault, reports a repeat as a no-op, and suppo
   const asha = page.locator('.map-person[data-client=asha]');
   await expect(asha).toHaveAccessibleName('Asha, at Vashi');
   const { link } = await readShareLink(page);
-  const again = createSimulation(link.run);
-  again.runUntil(link.playhead);
+  const again = replayed(link.run, link.playhead);
   expect(again.prefixHash()).toBe(link.prefixHash);
   const kinds = link.run.interventions.map(({ kind }) => kind).join(' ');
   expect(kinds).toBe('pause resume crash restart skew set set set cut heal move');
@@ -204,15 +201,13 @@ test('drawing a closed loop around a site cuts all its links @touch', async ({
 
 test('faults can be injected and undone by keyboard alone @prove', async ({ page }) => {
   await openFaultFreeRun(page);
-  await sign(page, 'andheri').focus();
-  await page.keyboard.press('Enter');
+  await sign(page, 'andheri').press('Enter');
   const pauseButton = menu(page, 'Andheri').getByRole('button', { name: hands.copy.pause });
   await expect(pauseButton).toBeVisible();
   for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expectToast(page, hands.done.pause({ place: 'Andheri' }));
   await expect(sign(page, 'andheri')).toBeFocused();
-  await cable(page, 'airoli').focus();
-  await page.keyboard.press('Enter');
+  await cable(page, 'airoli').press('Enter');
   await expect(menu(page, 'the Airoli cable')).toBeVisible();
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expect(cable(page, 'airoli')).toHaveAttribute('data-strain', 'lossy');
@@ -225,10 +220,8 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
     .focus();
   for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expectToast(page, 'Messages from Worli to BKC are blocked now.');
-  await panel.getByRole('button', { name: hands.parts.weather, exact: true }).focus();
-  await page.keyboard.press('Enter');
-  await panel.getByRole('button', { name: hands.weather.take }).focus();
-  await page.keyboard.press('Enter');
+  await panel.getByRole('button', { name: hands.parts.weather, exact: true }).press('Enter');
+  await panel.getByRole('button', { name: hands.weather.take }).press('Enter');
   const disc = page.locator('.storm-disc');
   await expect(disc).toBeFocused();
   // Move the draggable storm out to sea, where it covers no link, then back.
@@ -258,8 +251,7 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
     'block',
     'storm',
   ]);
-  const again = createSimulation(link.run);
-  again.runUntil(link.playhead);
+  const again = replayed(link.run, link.playhead);
   expect(again.prefixHash()).toBe(link.prefixHash);
   await page.goto('about:blank');
   await page.goto(`./#${fragment}`);
@@ -273,10 +265,9 @@ test('every tab of the fault panel passes axe and fits its width, in light and d
 }) => {
   await openFaultFreeRun(page);
   await openFaultPanel(page, 'copy');
-  await injectAxe(page);
   for (const part of Object.values(hands.parts)) {
     await dialog(page).getByRole('button', { name: part, exact: true }).click();
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     const wide = await dialog(page).evaluate((panel) => panel.scrollWidth > panel.clientWidth);
     expect(wide).toBe(false);
   }

@@ -3,23 +3,22 @@ import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
-import { openMenu, rowOf } from './steps/page.ts';
+import { expectAccessible } from './steps/axe.ts';
+import { openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { dialog } from './steps/elements.ts';
 
 const SETTLED = 6_000_000;
 const CUT = 3_500_000;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator => page.getByRole('dialog');
 const lines = (page: Page): Locator => dialog(page).getByRole('listitem');
 
 type Kind = 'feed' | 'inspector' | 'model';
 
 async function openFromMore(page: Page, kind: Kind): Promise<void> {
-  await openMenu({ page });
-  await rowOf({ page }, PANEL_LABELS[kind].en.title).click();
+  await openFromMenu({ page }, PANEL_LABELS[kind].en.title);
   await expect(dialog(page).getByRole('heading', { level: 2 })).not.toHaveText(words.bar.more);
 }
 
@@ -90,8 +89,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
   await expect(dialog(page)).toHaveCount(0);
   if (isMobile) return;
-  await sign('worli').focus();
-  await page.keyboard.press('Enter');
+  await sign('worli').press('Enter');
   await expect(page.getByRole('button', { name: words.inside.look })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog(page)).toHaveAccessibleName('Replica inspector: Worli');
@@ -129,8 +127,7 @@ for (const [kind, mode] of PANELS) {
     await openRun(page, runOf(mode), CUT);
     await pause(page);
     await openFromMore(page, kind);
-    await injectAxe(page);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
   });
 }
 
@@ -145,9 +142,8 @@ for (const language of ['Hinglish', 'हिन्दी'] as const) {
     await openMenu({ page });
     await page.getByRole('button', { name: language }).click();
     await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    await injectAxe(page);
     const looksWhole = async (): Promise<void> => {
-      expect(await axeViolations(page)).toEqual([]);
+      await expectAccessible(page);
       const overflow = await dialog(page).evaluate(
         (panel) =>
           document.documentElement.scrollWidth > innerWidth ||

@@ -1,11 +1,13 @@
 import type { Page } from '@playwright/test';
 import {
-  waitForFreePlay,
   expectHash,
+  openFreePlay,
   openRun,
+  readShareLink,
+  reloadFreePlay,
   replayed,
   runOf,
-  readShareLink,
+  waitForFreePlay,
 } from './run-by-link.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -60,8 +62,7 @@ test('the built app works from a sub-path, including the worker and Hindi', asyn
   const { server, url } = await serveUnderSubPath();
   try {
     const { requests, troubles: errors } = listen(page);
-    await page.goto(`${url}?embed`);
-    await waitForFreePlay(page);
+    await openFreePlay(page, `${url}?embed`);
     await payOnce(page);
     // The worker that prefetches the other mode uses the same script.
     expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
@@ -84,8 +85,7 @@ test('a language’s catalogue loads only when selected, and html[lang] is updat
   const words = () => [
     ...new Set(requests.flatMap((url) => /\/(hi-latn|hi)-[^/]*\.js$/.exec(url)?.[1] ?? [])),
   ];
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   expect(words()).toEqual([]);
   await openMenu({ page });
@@ -99,15 +99,13 @@ test('a language’s catalogue loads only when selected, and html[lang] is updat
 });
 
 test('language and theme persist across a reload @prove', async ({ page }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   await openMenu({ page });
   await page.getByRole('radio', { name: 'Dark' }).check();
   await page.getByRole('button', { name: 'हिन्दी' }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
   const dark = await page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe(dark);
@@ -137,8 +135,7 @@ test('the app works without errors when storage access is denied @prove', async 
 });
 
 test('licences and credits are served, and linked from About', async ({ page }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   await openMenu({ page });
   await page.getByRole('button', { name: 'About this run' }).click();
   await page.getByRole('link', { name: 'Licences and credits' }).click();

@@ -16,12 +16,6 @@ const ISLAND = MUMBAI_CUTS[0]!.fibres;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-async function freePlay(page: Visit['page']): Promise<Visit> {
-  const visit = await on.visit(page);
-  await on.skip(visit);
-  return visit;
-}
-
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
     await expect(on.cable(visit, id, fibres.includes(id))).toBeVisible();
@@ -113,7 +107,7 @@ async function crisis(visit: Visit): Promise<void> {
 test('skipping the guided intro shows only the main free-play controls @touch', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await expect(page.locator('.map-stage')).toBeVisible();
   for (const person of ['asha', 'ravi'] as const) {
     await expect(on.phone(visit, person)).toBeVisible();
@@ -131,7 +125,7 @@ test('skipping the guided intro shows only the main free-play controls @touch', 
 });
 
 test('each number on the dashboard opens exactly the operations it counts', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
   await test.step('the cut is announced to screen readers', async () => {
@@ -164,7 +158,7 @@ test('each number on the dashboard opens exactly the operations it counts', asyn
 });
 
 test('switching mode replays the same interventions', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await crisis(visit);
   await on.button(visit, words.bar.pause).click();
   const before = await about(visit);
@@ -200,7 +194,7 @@ test('switching mode replays the same interventions', async ({ page }) => {
 test('Undo, Redo, Repair all and Start again update the run’s interventions @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const redo = on.button(visit, words.bar.redo);
   await press(visit, '1');
   await expectCut(visit, ISLAND);
@@ -246,7 +240,7 @@ test('Undo, Redo, Repair all and Start again update the run’s interventions @p
 test('mode changes update the URL and are undone in order with other actions @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   // The Pay button must not move, whatever text the mode shows.
@@ -291,7 +285,7 @@ test('mode changes update the URL and are undone in order with other actions @pr
 test('the Space, A and ? shortcuts work until single-key shortcuts are disabled @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await leaveFocus(visit);
   await press(visit, 'Space');
   await expect(on.button(visit, words.bar.play)).toBeVisible();
@@ -325,7 +319,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
 test('About shows the seed, trace hash and interventions, and can rerun with another seed @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   await atSpeed(visit, 1);
   await press(visit, '1');
   await expectCut(visit, ISLAND);

@@ -1,5 +1,5 @@
 import { en as says } from '../../src/i18n/glossary/en.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a glossary term opens its entry, from which an example run can be opened', async ({
@@ -11,13 +11,12 @@ test('a glossary term opens its entry, from which an example run can be opened',
   await page.reload();
   const link = panel.getByRole('link', { name: 'partition', exact: true });
   await link.focus();
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   await page.keyboard.press('Enter');
   const entry = page.getByRole('dialog', { name: /^Network partition/ });
   await expect(entry).toBeVisible();
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await page.goBack();
   await expect(entry).toHaveCount(0);
   await expect(link).toBeFocused();

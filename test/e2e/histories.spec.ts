@@ -5,15 +5,15 @@ import type { Mode } from '../../src/engine/index.ts';
 import { runText } from '../../src/history-io/run-histories.ts';
 import type { WrittenFormat } from '../../src/history-io/write.ts';
 import {
-  waitForFreePlay,
   expectHash,
   fragmentOf,
+  openFreePlay,
   openRun,
+  readShareLink,
   replayed,
   runOf,
-  readShareLink,
 } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import { CHECKER_CATALOGUES, check, waitForVerdicts, openHistories } from './steps/histories.ts';
 import { presetLanguage } from './steps/languages.ts';
@@ -170,15 +170,13 @@ for (const [mode, format] of [
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   test(`the history checker panel passes axe, ${language} @touch @prove`, async ({ page }) => {
     await presetLanguage(page, language, true);
-    await page.goto(`./#${fragmentOf(runOf('cp'), MOMENT)}`);
-    await waitForFreePlay(page);
+    await openFreePlay(page, `./#${fragmentOf(runOf('cp'), MOMENT)}`);
     const panel = await openHistories(page, language);
-    await injectAxe(page);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     await check(panel, 'two.jsonl', `${line('good', 1)}\n${line('stale', 0)}\n{`);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     await panel.getByRole('button', { name: 'stale' }).click();
     await waitForVerdicts(panel);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
   });
 }

@@ -11,13 +11,12 @@ import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sign } from './steps/elements.ts';
 
 const words = CATALOGUES.en;
 const DELHI_OFF = INDIA_CUTS[0]!.fibres;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-const sign = (page: Page, place: string) => page.locator(`.map-sign[data-host="${place}"]`);
 
 const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
   on.destination({ page }, words.navigation[map]).click();
@@ -25,7 +24,7 @@ const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
 const india = (more: Partial<Run>): Run => ({ ...runOf('cp', more), scenario: 'india' });
 
 test('@touch on the India map, a drag across links partitions Delhi', async ({ page }, info) => {
-  await on.skip(await on.visit(page));
+  await on.freePlay(page);
   await openMap(page, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(
     /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
@@ -127,14 +126,12 @@ test('heavy traffic, chosen by keyboard, overloads slow replicas @prove', async 
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await on.button({ page }, words.bar.play).click();
   const visit = { page, words, language: 'en' } as const;
-  await on.traffic(visit, 'off').focus();
-  await page.keyboard.press('ArrowRight');
+  await on.traffic(visit, 'off').press('ArrowRight');
   await expect(on.traffic(visit, 'light')).toBeChecked();
   await page.keyboard.press('ArrowRight');
   await expect(on.traffic(visit, 'heavy')).toBeChecked();
   await on.openMenu({ page });
-  await page.getByRole('button', { name: new RegExp(PANEL_LABELS.crowd.en.title) }).focus();
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: new RegExp(PANEL_LABELS.crowd.en.title) }).press('Enter');
   const panel = page.getByRole('dialog', { name: city.crowd.title });
   await panel.getByRole('radio', { name: '1 ms' }).check();
   await on.button({ page }, city.crowd.show).click();

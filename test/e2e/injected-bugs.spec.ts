@@ -1,25 +1,23 @@
 import type { Locator, Page } from '@playwright/test';
-import { readFile } from 'node:fs/promises';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as lab } from '../../src/i18n/laboratory/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
-import { waitForFreePlay, openRun, runOf, readShareLink } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { dialog, download } from './steps/elements.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator => page.getByRole('dialog');
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
 const more = (page: Page): Locator => on.button({ page }, words.bar.more);
 
 async function openFromMore(page: Page, name: string): Promise<void> {
-  await on.openMenu({ page });
-  await on.rowOf({ page }, name).click();
+  await on.openFromMenu({ page }, name);
   await expect(dialog(page)).toHaveAccessibleName(name);
 }
 
@@ -27,13 +25,12 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   page,
 }) => {
   await openRun(page, runOf('cp'), 4_000_000);
-  await injectAxe(page);
   await openFromMore(page, PANEL_LABELS.mistakes.en.title);
   await expect(frame(page)).toHaveCount(0);
   const { name } = says.list['read-without-read-index'];
   await page.getByRole('radio', { name: new RegExp(`^${name}`) }).check();
   await expect(frame(page)).toContainText(says.on({ bugs: [name] }));
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   await test.step('the shared link and the exported SVG name the bug', async () => {
     await page.keyboard.press('Escape');
@@ -42,9 +39,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     expect(link.run.settings).toEqual([{ path, value: 'read-without-read-index' }]);
     await on.button({ page }, words.bar.share).click();
     await dialog(page).getByText(share.keep.title).click();
-    const download = page.waitForEvent('download');
-    await on.button({ page }, share.keep.svg).click();
-    const picture = await readFile(await (await download).path(), 'utf8');
+    const picture = String(await download(on.button({ page }, share.keep.svg)));
     expect(picture).toContain(says.on({ bugs: [name] }));
     expect(picture).toContain('stroke="url(#broken)"');
     await page.keyboard.press('Escape');
@@ -76,12 +71,11 @@ test('the laboratory panel computes its results from runs in the browser @prove'
 }) => {
   await page.goto('./?lab');
   await expect(dialog(page)).toHaveAccessibleName(lab.title);
-  await injectAxe(page);
   await dialog(page).getByText(lab.experiments['levels']!.title).click();
   await expect(dialog(page)).toContainText(lab.runs({ n: 20, of: 20 }));
   await expect(dialog(page)).toContainText(lab.fit({ n: 8, of: 8, open: 0 }));
   await expect(page.getByRole('row', { name: /^EACH_QUORUM/ })).toContainText(lab.refused);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   await dialog(page).getByText(lab.own.title).click();
   const atOnce = page.getByRole('row', { name: new RegExp(`^${lab.subjects.freshAtOnce}`) });
@@ -124,8 +118,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
   await expect(dialog(page)).toHaveCount(0);
   const { link } = await readShareLink(page);
   expect(link).toEqual(before);
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   await expect(page.locator('.bar .speed')).toContainText('10x');
   expect((await readShareLink(page)).link).toEqual(before);
 });

@@ -3,7 +3,7 @@ import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { loadLearn } from '../../src/i18n/catalogues.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { axeViolations, expectAccessible } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
@@ -78,7 +78,6 @@ test('the lesson on pending payments can be completed using only ARIA roles and 
   const found: string[] = [];
   const look = async (): Promise<void> => void found.push(...(await axeViolations(page)));
   await page.goto('/?learn');
-  await injectAxe(page);
   await text(page, 'All lessons').click();
   await look();
   await button(page, '5. Pending').click();
@@ -134,8 +133,7 @@ test('a lesson authored in the page can be played from its link on a phone, in H
   await expect(text(page, 'Paid: right in this run')).toBeVisible();
   await expect(page.locator('[aria-busy=false]')).toBeVisible();
   const address = await page.getByRole('textbox', { name: /link/i }).inputValue();
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
   const context = await browser.newContext({
     viewport: { width: 360, height: 640 },

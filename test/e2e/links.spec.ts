@@ -7,17 +7,18 @@ import { toBase64Url } from '../../src/share/bytes.ts';
 import { LINK_LENGTH_MAX } from '../../src/share/link.ts';
 import { hi as share } from '../../src/i18n/share/hi.ts';
 import {
-  waitForFreePlay,
   expectHash,
   fragmentOf,
-  partitionTimeline,
+  openFreePlay,
   openRun,
+  partitionTimeline,
   pay,
+  readShareLink,
+  reloadFreePlay,
   replayed,
   runOf,
-  readShareLink,
 } from './run-by-link.ts';
-import { openMenu, rowOf } from './steps/page.ts';
+import { openFromMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const balances = (page: Page): Promise<string[]> => page.locator('.row-balance').allInnerTexts();
@@ -33,8 +34,7 @@ test('a link shared from one browser opens in another with the same playhead, ha
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();
-  await sender.goto('./?embed');
-  await waitForFreePlay(sender);
+  await openFreePlay(sender);
   const apMode = sender.getByRole('radio', { name: /^AP / });
   // Retry: a mode selected while the first run is loading is ignored.
   await expect(async () => apMode.check({ force: true, timeout: 1000 })).toPass();
@@ -60,8 +60,7 @@ test('a link shared from one browser opens in another with the same playhead, ha
   await expectHash(sender, simulation.traceHash());
 
   const receiver = await (await browser.newContext()).newPage();
-  await receiver.goto(`./#${fragment}`);
-  await waitForFreePlay(receiver);
+  await openFreePlay(receiver, `./#${fragment}`);
   await expectHash(receiver, simulation.traceHash());
   expect(await balances(receiver)).toEqual(await balances(sender));
   await expect(receiver.getByRole('radio', { name: /^AP / })).toBeChecked();
@@ -94,8 +93,7 @@ test('a reload restores the same run and playhead @prove', async ({ page }) => {
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
   await pause(page);
   const before = await readShareLink(page);
-  await page.reload();
-  await waitForFreePlay(page);
+  await reloadFreePlay(page);
   await expectHash(page, replayed(run, before.link.playhead).traceHash());
   expect((await readShareLink(page)).fragment).toBe(before.fragment);
 });
@@ -198,11 +196,9 @@ test('an invalid link on a first visit shows an error and starts the guided intr
 });
 
 test('a link pasted into the Open dialog loads its run @prove', async ({ page }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
-  await openMenu({ page });
-  await rowOf({ page }, 'Open a link or a file').click();
+  await openFromMenu({ page }, 'Open a link or a file');
   await page.getByRole('textbox').fill(`https://example.test/a/#${fragmentOf(run, 2_000_000)}`);
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expectHash(page, replayed(run, 2_000_000).traceHash());
@@ -251,11 +247,9 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
 }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   const open = async (text: string): Promise<void> => {
-    await openMenu({ page });
-    await rowOf({ page }, 'Open a link or a file').click();
+    await openFromMenu({ page }, 'Open a link or a file');
     const chooser = page.getByRole('dialog').locator('input[type=file]');
     await chooser.setInputFiles({
       name: 'scenario.json',

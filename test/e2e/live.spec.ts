@@ -3,7 +3,7 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { axeViolations } from './steps/axe.ts';
 import { availability, consistency, overlap, quorum, row, ROWS } from './steps/dashboard.ts';
 import { UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -101,8 +101,7 @@ async function chooseOne(user: UserDriver, letter: 'R' | 'W'): Promise<void> {
 async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void> {
   const { page } = user;
   const { minority, majority, replicas, line } = MAPS[map];
-  const visit = await on.visit(page);
-  await on.skip(visit, { traffic: true });
+  const visit = await on.freePlay(page, { traffic: true });
   if (map === 'india') {
     await user.press(on.destination(visit, words.navigation.india));
     await expect(user.sign('delhi')).toBeVisible();
@@ -164,7 +163,6 @@ async function partitioned(visit: Visit): Promise<void> {
   await page.keyboard.press('1');
   await expect(availability(visit, visit.words.groups.south)).toContainText('%');
   await on.button(visit, visit.words.bar.pause).click();
-  await injectAxe(page);
 }
 
 async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<string[]> {

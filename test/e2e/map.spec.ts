@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
@@ -50,7 +50,7 @@ for (const viewport of [
       test(`with traffic running, a drag across links partitions the network: ${pointer}${tag}`, async ({
         page,
       }) => {
-        await on.skip(await on.visit(page), { traffic: true });
+        await on.freePlay(page, { traffic: true });
         const pen = pointer === 'mouse' ? mouse(page) : await finger(page);
         await expect(page.locator('.map-clients')).toHaveCount(5);
         await draw(pen, await lineAcross(page, ISLAND_CITY));
@@ -114,7 +114,7 @@ test('a line joins a client’s card to its map pin on hover, or while its payme
   page,
 }) => {
   const lines = () => attributes(page, '.map-tether', 'data-to');
-  await on.skip(await on.visit(page));
+  await on.freePlay(page);
   await expect.poll(lines).toEqual([]);
   await page.locator('section[data-client="asha"]').hover();
   await expect.poll(lines).toEqual(['asha']);
@@ -123,12 +123,10 @@ test('a line joins a client’s card to its map pin on hover, or while its payme
 test('the legend opens by keyboard, and it and the partitioned map pass axe @prove', async ({
   page,
 }) => {
-  const visit = await on.visit(page);
-  await on.skip(visit, { traffic: true });
+  const visit = await on.freePlay(page, { traffic: true });
   await draw(mouse(page), await lineAcross(page, ISLAND_CITY));
   await expect.poll(() => refusing(page)).toHaveLength(2);
   await on.button(visit, visit.words.map.legend).press('Enter');
   await expect(page.getByRole('dialog', { name: visit.words.map.legend })).toBeFocused();
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 });

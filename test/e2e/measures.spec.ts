@@ -1,14 +1,15 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
-import { button, openMenu, rowOf } from './steps/page.ts';
+import { button, openFromMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { dialog } from './steps/elements.ts';
 
 const SETTLED = 6_000_000;
 
@@ -21,12 +22,9 @@ async function atMoment(page: Page, run: Run): Promise<void> {
   await expect(consistency({ page })).not.toHaveText(live.consistency.noAnswers);
 }
 
-const dialog = (page: Page): Locator => page.getByRole('dialog');
-
 async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
   await atMoment(page, runOf(mode));
-  await openMenu({ page });
-  await rowOf({ page }, meters.title).click();
+  await openFromMenu({ page }, meters.title);
   await expect(dialog(page)).toHaveAccessibleName(meters.title);
 }
 
@@ -50,21 +48,17 @@ test('clicking an availability count lists its operations @touch @prove', async 
 test('the metrics panel and its charts work by keyboard @prove', async ({ page }) => {
   await atMoment(page, runOf('ap'));
   const more = button({ page }, words.bar.more);
-  await more.focus();
-  await page.keyboard.press('Enter');
-  await rowOf({ page }, meters.title).focus();
-  await page.keyboard.press('Enter');
+  await more.press('Enter');
+  await rowOf({ page }, meters.title).press('Enter');
   await expect(dialog(page)).toHaveAccessibleName(meters.title);
   const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
-  await moment.focus();
-  await page.keyboard.press('Home');
+  await moment.press('Home');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
   await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, .*, partition$/);
   const chart = dialog(page).getByRole('figure', { name: meters.charts.messages });
   const tableButton = chart.getByRole('button', { name: meters.charts.table });
-  await tableButton.focus();
-  await page.keyboard.press('Enter');
+  await tableButton.press('Enter');
   const rows = chart.getByRole('table').getByRole('row');
   // A header row, plus one row per second.
   await expect(rows).toHaveCount(7);
@@ -105,8 +99,7 @@ test('a client with a violated session guarantee shows a marker that leads to th
   await atMoment(page, runOf('ap', { interventions: ROAMING }));
   const mark = page.getByRole('button', { name: words.phone.broken });
   await expect(mark).toHaveCount(1);
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await mark.click();
   const guarantees = dialog(page).getByRole('region', { name: meters.sessionsTerm });
   await expect(guarantees).toBeInViewport();
@@ -125,15 +118,14 @@ for (const mode of ['ap', 'cp'] as const) {
     page,
   }) => {
     await openNumbers(page, mode);
-    await injectAxe(page);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     const tableButtons = dialog(page).getByRole('button', { name: meters.charts.table });
     // A clicked button turns into "show chart" and stops matching, so always click the first.
     for (let left = await tableButtons.count(); left > 0; left--) {
       await tableButtons.first().click();
       await expect(tableButtons).toHaveCount(left - 1);
     }
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
     const overflow = await dialog(page).evaluate(
       (panel) =>
         document.documentElement.scrollWidth > innerWidth || panel.scrollWidth > panel.clientWidth,

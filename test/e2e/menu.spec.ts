@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
-import { waitForFreePlay, openRun, runOf } from './run-by-link.ts';
+import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
 import { openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -61,8 +61,7 @@ test('the space-time diagram opens from the “See why” panel, and Back return
 test('the editor’s error for a rejected file is visible without scrolling @prove', async ({
   page,
 }) => {
-  await page.goto('./?embed');
-  await waitForFreePlay(page);
+  await openFreePlay(page);
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('button', { name: /^Own system/ }).click();
   const file = { name: 'absurd.json', mimeType: 'application/json', buffer: Buffer.from('{"x":1') };

@@ -10,18 +10,11 @@ import type { Visit } from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
 import { expect, test } from './steps/test.ts';
 import { stayWindowed } from './steps/windowed.ts';
+import { boxOf, sign } from './steps/elements.ts';
 
 const words = CATALOGUES.en;
 const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
 const UNDONE = new RegExp(words.notices.undone({ what: '.*' }).split(':')[0]!);
-
-async function boxOf(part: Locator) {
-  const box = await part.boundingBox();
-  if (!box) throw new Error('it is not shown');
-  return { left: box.x, top: box.y, right: box.x + box.width, bottom: box.y + box.height };
-}
-
-const sign = (page: Page, host: string): Locator => page.locator(`.map-sign[data-host="${host}"]`);
 
 /** Taps the box of a host's value label. The label's whole bounding box would also include its leader line. */
 async function tap(page: Page, host: string): Promise<void> {
@@ -30,8 +23,7 @@ async function tap(page: Page, host: string): Promise<void> {
 }
 
 async function cutFree(page: Page): Promise<Visit> {
-  const visit = await on.visit(page);
-  await on.skip(visit);
+  const visit = await on.freePlay(page);
   await page.keyboard.press('1');
   await expect(on.chip(visit, 'south')).toBeVisible();
   return visit;
@@ -102,8 +94,7 @@ test.describe('on a 360x640 touch screen', () => {
   test('the map is at least 260 px tall and does not move when the text below it changes @prove', async ({
     page,
   }) => {
-    const visit = await on.visit(page);
-    await on.skip(visit);
+    const visit = await on.freePlay(page);
     const map = page.locator('.map-stage');
     const atRest = await boxOf(map);
     expect(atRest.bottom - atRest.top).toBeGreaterThanOrEqual(260);
@@ -137,8 +128,7 @@ test.describe('on a 360x640 touch screen', () => {
   test('the bar’s main buttons show text labels, and its icon buttons have accessible names @prove', async ({
     page,
   }) => {
-    const visit = await on.visit(page);
-    await on.skip(visit);
+    const visit = await on.freePlay(page);
     const { bar } = words;
     for (const name of [bar.pause, bar.share, bar.more]) {
       await expect(on.button(visit, name)).toBeInViewport({ ratio: 1 });
@@ -181,8 +171,7 @@ test.describe('on a 360x640 touch screen', () => {
   test('the client dropdown is large enough to tap and does not overlap the balance @prove', async ({
     page,
   }) => {
-    const visit = await on.visit(page);
-    await on.skip(visit);
+    const visit = await on.freePlay(page);
     await on.destination(visit, words.navigation.india).click();
     const choice = page.getByRole('combobox', { name: words.phone.whose });
     await expect(choice).toHaveCount(2);
@@ -203,15 +192,14 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(toast).toBeVisible();
     const { bottom } = await boxOf(toast);
     expect(bottom).toBeLessThan((await boxOf(page.locator('.map-stage'))).top + 24);
-    for (const sign of await page.locator('.map-flap').all()) {
-      expect(bottom).toBeLessThan((await boxOf(sign)).top);
+    for (const flap of await page.locator('.map-flap').all()) {
+      expect(bottom).toBeLessThan((await boxOf(flap)).top);
     }
     await on.button(visit, words.buttons.dismiss).click();
     await expect(toast).toHaveCount(0);
     // Move the pointer away: hovering keeps a toast open.
     await page.mouse.move(180, 300);
-    await on.cable(visit, 'airoli', false).focus();
-    await page.keyboard.press('Enter');
+    await on.cable(visit, 'airoli', false).press('Enter');
     await page.keyboard.press('Enter');
     const rerouted = page.locator('.toast').filter({ hasText: 'Rerouted via' });
     await expect(rerouted).toBeVisible();

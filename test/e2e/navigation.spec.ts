@@ -5,7 +5,14 @@ import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-la
 import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
 import { en as gallery } from '../../src/i18n/gallery/en.ts';
 import type { Language } from '../../src/i18n/load.ts';
-import { waitForFreePlay, fragmentOf, runOf, readShareLink } from './run-by-link.ts';
+import {
+  fragmentOf,
+  openFreePlay,
+  readShareLink,
+  reloadFreePlay,
+  runOf,
+  waitForFreePlay,
+} from './run-by-link.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -108,8 +115,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path 
       await reach();
       await titled(page, ...title);
       await expect(page).toHaveURL(/#1\./);
-      await page.reload();
-      await waitForFreePlay(page);
+      await reloadFreePlay(page);
       await titled(page, ...title);
       expect(page.url().startsWith(url)).toBe(true);
     }
@@ -168,8 +174,7 @@ test('Back in a lesson goes to the previous step, even after a reload', async ({
 
 test('switching maps keeps the mode and traffic level', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
-  await page.goto(`./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await on.destination({ page }, nav.india).press('Enter');
   await expect(sign(page, 'delhi')).toBeVisible();
   const india = { scenario: 'india', mode: 'ap', settings, interventions: [] };
@@ -183,8 +188,7 @@ test('switching maps keeps the mode and traffic level', async ({ page }) => {
 test('gallery cards draw their maps and values once in view, before any preview has been simulated', async ({
   page,
 }) => {
-  await page.goto('./?playground');
-  await waitForFreePlay(page);
+  await openFreePlay(page, './?playground');
   // Silence all workers, so that no preview ever runs.
   await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
   await go(page, nav.systems);
@@ -266,8 +270,7 @@ test.describe('a browser set to Hindi', () => {
     await page.goto('./?playground');
     await on.chooseLanguage({ page }, 'en');
     await titled(page, nav.mumbai, nav.playground);
-    await page.reload();
-    await waitForFreePlay(page);
+    await reloadFreePlay(page);
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
     await titled(page, nav.mumbai, nav.playground);
   });

@@ -1,9 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { createSimulation } from '../../src/engine/index.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { expectHash, openRun, pay, runOf, readShareLink } from './run-by-link.ts';
+import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -18,15 +17,11 @@ async function paying(page: Page): Promise<void> {
 }
 
 async function expectReplay(page: Page, actions: readonly string[]): Promise<void> {
-  const { fragment, link } = await readShareLink(page);
-  const acts = link.run.interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
+  const shared = await readShareLink(page);
+  const { interventions } = shared.link.run;
+  const acts = interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
   expect(acts).toEqual(actions);
-  const again = createSimulation(link.run);
-  again.runUntil(link.playhead);
-  expect(again.prefixHash()).toBe(link.prefixHash);
-  await page.goto('about:blank');
-  await page.goto(`./#${fragment}`);
-  await expectHash(page, again.traceHash());
+  await expectSameReplay(page, shared);
 }
 
 const inMenu = (page: Page, name: string): Locator =>
@@ -81,10 +76,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   page,
 }) => {
   await paying(page);
-  const enter = async (target: Locator): Promise<void> => {
-    await target.focus();
-    await page.keyboard.press('Enter');
-  };
+  const enter = (target: Locator) => target.press('Enter');
   const dialog = page.getByRole('dialog');
   await enter(page.getByRole('banner').getByRole('button', { name: words.bar.more }));
   await enter(dialog.getByRole('button', { name: new RegExp(`^${PANEL_LABELS.break.en.title}`) }));
@@ -96,8 +88,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
     [message.double, 'Duplicated'],
     [message.hold, 'Held back'],
   ] as const) {
-    await list.getByRole('radio').first().focus();
-    await page.keyboard.press('Space');
+    await list.getByRole('radio').first().press('Space');
     await enter(dialog.getByRole('button', { name: label, exact: true }));
     await expect(page.locator('.toast')).toContainText(done);
     await expect(list.getByRole('radio', { checked: true })).toHaveCount(0);

@@ -1,6 +1,6 @@
 import { en as says } from '../../src/i18n/flows/en.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a payment is shown passing through both banks, and the page passes axe @touch', async ({
@@ -18,11 +18,10 @@ test('a payment is shown passing through both banks, and the page passes axe @to
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await page.getByRole('button', { name: says.trail.open }).click();
   await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 });
 
 test('the upi-evening run has the same hash and pending count in the page as in Node @prove', async ({

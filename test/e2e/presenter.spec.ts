@@ -8,15 +8,10 @@ import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { boxOf } from './steps/elements.ts';
 
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
-
-async function boxOf(part: Locator) {
-  const box = await part.boundingBox();
-  if (!box) throw new Error('it is not shown');
-  return { left: box.x, right: box.x + box.width };
-}
 
 test('in presenter view, the guided intro’s last steps never advance without a key press @prove', async ({
   page,
@@ -65,7 +60,7 @@ test('a presentation remote steps forward and back through the guided intro @pro
 test('in free play, a presentation remote steps forward and back through events @prove', async ({
   page,
 }) => {
-  await on.skip(await on.visit(page));
+  await on.freePlay(page);
   await on.button({ page }, words.bar.more).click();
   await page.getByRole('button', { name: new RegExp(`^${words.doors.room}`) }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(1);
@@ -154,7 +149,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a fresh page': (page) => on.visit(page),
   'free play': async (page) => on.skip(await on.visit(page)),
   'side by side': async (page) => {
-    await on.skip(await on.visit(page));
+    await on.freePlay(page);
     await page.getByRole('button', { name: /^Side by side/ }).click();
     await expect(page.locator('.lane .map-stage')).toHaveCount(3);
   },
@@ -178,7 +173,7 @@ for (const [name, begin] of Object.entries(BEGINNINGS)) {
 }
 
 test('Back exits presenter view without leaving the page @prove', async ({ page }) => {
-  await on.skip(await on.visit(page));
+  await on.freePlay(page);
   const before = page.url();
   await page.keyboard.press('PageDown');
   await expect(presenterView(page)).toHaveCount(1);
@@ -199,7 +194,7 @@ for (const viewport of [
     test('the navigation and exit buttons fit on screen in every language @touch-only @prove', async ({
       page,
     }) => {
-      await on.skip(await on.visit(page));
+      await on.freePlay(page);
       let language: Language = 'en';
       for (const { id, name } of LANGUAGE_CHOICES) {
         await on.openMenu({ page }, language);

@@ -1,48 +1,27 @@
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
-import type { Intervention, Micros, Mode, Run, Simulation } from '../../src/engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import type { LinkContent } from '../../src/share/link.ts';
+import { ISLAND, pay, runOf as mumbaiRun, simulated } from '../engine/runs.ts';
 import { closeBanner } from './steps/open-panel.ts';
 import { openMenu } from './steps/page.ts';
 
-export const ISLAND_CITY = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
-
-export const pay = (at: Micros, client: string, amount: number): Intervention => ({
-  kind: 'invoke',
-  at,
-  client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
-});
+export { ISLAND as ISLAND_CITY, pay, simulated as replayed };
 
 /** A payment, a cut, two competing payments and a repair over about 5 s, starting at `from`. */
 export function partitionTimeline(from: Micros = 0): Intervention[] {
   return [
     pay(from + 1_200_001, 'asha', 100),
-    { kind: 'cut', at: from + 2_000_001, fibres: ISLAND_CITY },
+    { kind: 'cut', at: from + 2_000_001, fibres: ISLAND },
     pay(from + 2_500_001, 'asha', 400),
     pay(from + 2_900_001, 'ravi', 300),
-    { kind: 'heal', at: from + 4_500_001, fibres: ISLAND_CITY },
+    { kind: 'heal', at: from + 4_500_001, fibres: ISLAND },
   ];
 }
 
 export function runOf(mode: Mode, more: Partial<Run> = {}): Run {
-  return {
-    scenario: 'mumbai',
-    mode,
-    settings: [],
-    seed: 7,
-    interventions: partitionTimeline(),
-    engineRevision: ENGINE_REVISION,
-    ...more,
-  };
-}
-
-export function replayed(run: Run, until: Micros): Simulation {
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
-  return simulation;
+  return mumbaiRun({ mode, interventions: partitionTimeline(), ...more });
 }
 
 export function fragmentOf(run: Run, playhead: Micros, more: Partial<LinkContent> = {}): string {
@@ -53,9 +32,18 @@ export function fragmentOf(run: Run, playhead: Micros, more: Partial<LinkContent
 
 /** Opens a run's link at `playhead` and dismisses the shared-link banner. */
 export async function openRun(page: Page, run: Run, playhead: Micros): Promise<void> {
-  await page.goto(`./#${fragmentOf(run, playhead)}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragmentOf(run, playhead)}`);
   await closeBanner(page);
+}
+
+export async function openFreePlay(page: Page, address = './?embed'): Promise<void> {
+  await page.goto(address);
+  await waitForFreePlay(page);
+}
+
+export async function reloadFreePlay(page: Page): Promise<void> {
+  await page.reload();
+  await waitForFreePlay(page);
 }
 
 /** Waits until the page is in free play with its run loaded. Loading closes any panel opened earlier. */
@@ -102,4 +90,13 @@ export async function expectHash(page: Page, hash: string): Promise<void> {
   await expect(page.getByRole('dialog').locator('dd .code')).toHaveText(hash);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
+}
+
+/** Checks that a shared link replays to the same hashes in Node and in a fresh page. */
+export async function expectSameReplay(page: Page, { fragment, link }: Shared): Promise<void> {
+  const again = simulated(link.run, link.playhead);
+  expect(again.prefixHash()).toBe(link.prefixHash);
+  await page.goto('about:blank');
+  await page.goto(`./#${fragment}`);
+  await expectHash(page, again.traceHash());
 }

@@ -1,14 +1,10 @@
 import type { Page } from '@playwright/test';
-import { readFileSync } from 'node:fs';
 import { encodeLink } from '../../src/share/link.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
+import { download } from './steps/elements.ts';
 
-async function saved(page: Page, name: string): Promise<Buffer> {
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name }).click();
-  return readFileSync(await (await download).path());
-}
+const saved = (page: Page, name: string) => download(page.getByRole('button', { name }));
 
 test('the exported map image is self-contained, with explicit sizes, fonts and colours', async ({
   page,

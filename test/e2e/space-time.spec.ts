@@ -5,8 +5,8 @@ import { feed } from '../../src/i18n/inspector/en/feed.ts';
 import { en as says } from '../../src/i18n/space-time/en.ts';
 import { breachesOf } from '../history-io/trace-format.ts';
 import { openRun, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
-import { openMenu, rowOf } from './steps/page.ts';
+import { expectAccessible } from './steps/axe.ts';
+import { openFromMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -20,19 +20,16 @@ test('the space-time diagram explains why a selected message was sent @touch @pr
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
-  await openMenu({ page });
-  await rowOf({ page }, PANEL_LABELS.feed.en.title).click();
+  await openFromMenu({ page }, PANEL_LABELS.feed.en.title);
   await page
     .getByRole('dialog', { name: feed.title })
     .getByRole('button', { name: feed.views['space-time'] })
     .click();
   const steps = dialog(page).getByRole('slider', { name: says.label });
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d+ marks/);
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
 
-  await steps.focus();
-  await page.keyboard.press('Home');
+  await steps.press('Home');
   await page.keyboard.press('ArrowRight');
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d\.\d{3}\ss: /);
   await press(page, says.release);
@@ -51,7 +48,7 @@ test('the space-time diagram explains why a selected message was sent @touch @pr
     .getByRole('button')
     .click();
   await expect(dialog(page)).toContainText(/somebody pressed a button on (Asha|Ravi)’s phone/);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await press(page, says.go);
   await press(page, says.whole);
 

@@ -1,4 +1,3 @@
-import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { fibreName, groupName, inGroupName, placeName } from '../../src/i18n/names.ts';
 import * as on from './steps/page.ts';
@@ -6,12 +5,6 @@ import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import type { Pen } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
-
-async function freePlay(page: Page): Promise<Visit> {
-  const visit = await on.visit(page);
-  await on.skip(visit);
-  return visit;
-}
 
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
@@ -58,7 +51,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
 test('each named cut can be made with one straight mouse drag across its links', async ({
   page,
 }) => {
-  await strokeEachNamedCut(await freePlay(page), mouse(page));
+  await strokeEachNamedCut(await on.freePlay(page), mouse(page));
 });
 
 for (const viewport of [
@@ -70,7 +63,7 @@ for (const viewport of [
     test('each named cut can be made with one straight swipe across its links @touch-only @prove', async ({
       page,
     }) => {
-      await strokeEachNamedCut(await freePlay(page), await finger(page));
+      await strokeEachNamedCut(await on.freePlay(page), await finger(page));
     });
   });
 }
@@ -78,7 +71,7 @@ for (const viewport of [
 test('after a cut that causes no partition, the page names the link that still joins the sides @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const { words } = visit;
   const two = ['mahim-causeway', 'dadar-sion-rail'];
   await draw(mouse(page), await lineAcross(page, two), async () => {
@@ -89,7 +82,7 @@ test('after a cut that causes no partition, the page names the link that still j
 });
 
 test('Escape cancels a cutting drag, and so does retracing it @prove', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const pen = mouse(page);
   await draw(pen, line, async () => {
@@ -105,7 +98,7 @@ test('Escape cancels a cutting drag, and so does retracing it @prove', async ({ 
 });
 
 test('a second finger cancels a cutting drag @touch-only', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const touch = await finger(page);
   await draw(touch, line, async () => {
@@ -117,7 +110,7 @@ test('a second finger cancels a cutting drag @touch-only', async ({ page }) => {
 });
 
 test('drawing a loop around a site cuts all its links @prove', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
     const { words } = visit;
@@ -133,7 +126,7 @@ test('drawing a loop around a site cuts all its links @prove', async ({ page }) 
 test('a cut that causes no partition reroutes messages, and a toast shows the extra latency @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const { words } = visit;
   await draw(mouse(page), await lineAcross(page, ['mahim-causeway']));
   await expectCut(visit, ['mahim-causeway']);

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
 import { en as says } from '../../src/i18n/gallery/en.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { ROWS, dashboard, row } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -116,8 +116,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
       await expectWholePage(page, `after ${one.id}`, isCompared);
     }
 
-    await injectAxe(page);
-    expect(await axeViolations(page)).toEqual([]);
+    await expectAccessible(page);
   });
 }
 
@@ -143,8 +142,7 @@ test('on a phone, one button opens the demos panel, and Back closes it @touch', 
   });
   await opener.click();
   await expect(panel.locator('.system-end')).toHaveText(/^The minority side was unavailable/);
-  await injectAxe(page);
-  expect(await axeViolations(page)).toEqual([]);
+  await expectAccessible(page);
   await page.goBack();
   await expect(panel).toHaveCount(0);
   await expect(opener).toBeVisible();

@@ -4,9 +4,8 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a toast covers no text or button on the map @prove', async ({ page }) => {
-  await on.skip(await on.visit(page));
-  await on.openMenu({ page });
-  await on.rowOf({ page }, PANEL_LABELS.break.en.title).click();
+  await on.freePlay(page);
+  await on.openFromMenu({ page }, PANEL_LABELS.break.en.title);
   const panel = on.panel({ page });
   await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   for (const place of ['Nariman Point', 'Worli']) {

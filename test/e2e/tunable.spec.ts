@@ -6,7 +6,7 @@ import { en as panelWords } from '../../src/i18n/tunable/en.ts';
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { consistency, finding, overlap, quorum } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
-import { waitForFreePlay, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
+import { openFreePlay, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -38,8 +38,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   page,
 }) => {
   const visit = await inCrisis(page);
-  await on.modeRadio(visit, 'cp').focus();
-  await page.keyboard.press('ArrowLeft');
+  await on.modeRadio(visit, 'cp').press('ArrowLeft');
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed);
   await expect(overlap(visit)).toBeVisible();
@@ -53,8 +52,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   await page.keyboard.press('Enter');
   await expect(panel(page)).toContainText(shares(3, 3, 1));
   await test.step('the panel’s explanation updates on every key press', async () => {
-    await number(page, 'write').focus();
-    await page.keyboard.press('ArrowUp');
+    await number(page, 'write').press('ArrowUp');
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
     await page.keyboard.press('2');
@@ -92,8 +90,7 @@ test('a shared link carries the quorum settings to another visitor @touch @prove
   expect(link.playhead).toBe(before.playhead);
   expect(link.prefixHash).toBe(replayed(link.run, link.playhead).prefixHash());
   await page.goto('about:blank');
-  await page.goto(`./#${fragment}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragment}`);
   await openPanel(page);
   await expect(number(page, 'write')).toHaveValue('1');
   await on.button({ page }, text.reset).click();

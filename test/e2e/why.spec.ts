@@ -7,7 +7,7 @@ import { en as proofEn } from '../../src/i18n/proof/en.ts';
 import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
 import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
-import { axeViolations, injectAxe } from './steps/axe.ts';
+import { axeViolations } from './steps/axe.ts';
 import { consistency, dashboard, finding } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
@@ -94,8 +94,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
 
 test('jumping to a violation’s cause and back works by keyboard @prove', async ({ page }) => {
   const visit = await opened(page, runOf('ap'), 'en');
-  await whyButton(visit).focus();
-  await page.keyboard.press('Enter');
+  await whyButton(visit).press('Enter');
   const show = on.panel(visit).getByRole('button', { name: proofEn.show });
   await expect(async () => {
     await page.keyboard.press('Tab');
@@ -132,7 +131,6 @@ test('the See why panel and the highlighted map pass axe @touch @prove', async (
   const found: string[] = [];
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const visit = await opened(page, LOST_REPLICATION, language);
-    await injectAxe(page);
     await whyButton(visit).click();
     const text = PROOFS[language];
     await expect(on.panel(visit).getByRole('figure')).toBeVisible();

@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
 import { en } from '../../src/i18n/en.ts';
-import { waitForFreePlay, fragmentOf, replayed, runOf, readShareLink } from './run-by-link.ts';
+import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
@@ -66,8 +66,7 @@ test('restores playhead, hash and branches after the worker is killed at random 
   page,
 }, info) => {
   await trackWorkers(page);
-  await page.goto(`./#${fragmentOf(RUN, 2_600_000, { branches: [LEFT] })}`);
-  await waitForFreePlay(page);
+  await openFreePlay(page, `./#${fragmentOf(RUN, 2_600_000, { branches: [LEFT] })}`);
   const took: number[] = [];
   for (let i = 0, state = 6; i < KILLS; i++) {
     // Fixed-seed generator, so the kill times are repeatable.
@@ -97,8 +96,7 @@ test('restores the playhead when the worker is killed soon after opening a run o
   const took: number[] = [];
   for (const frames of [0, 60, 300]) {
     await page.goto('about:blank');
-    await page.goto(`./#${fragmentOf(crowded, 30_500_000)}`);
-    await waitForFreePlay(page);
+    await openFreePlay(page, `./#${fragmentOf(crowded, 30_500_000)}`);
     const before = await readShareLink(page);
     took.push(await kill(page, frames));
     expect((await readShareLink(page)).link).toEqual(before.link);

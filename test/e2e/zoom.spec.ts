@@ -19,12 +19,6 @@ import { expect, test } from './steps/test.ts';
 const WEST = MUMBAI_CUTS.find(({ id }) => id === 'western-suburbs')!.fibres;
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
 
-async function freePlay(page: Page): Promise<Visit> {
-  const visit = await on.visit(page);
-  await on.skip(visit);
-  return visit;
-}
-
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
     await expect(on.cable(visit, id, fibres.includes(id))).toHaveCount(1);
@@ -48,7 +42,7 @@ const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 test('the wheel zooms around the pointer, and dragging still cuts the right links @prove', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const before = await rendered(page);
   const at = before.nodes['andheri']!;
   await expect(whole(visit)).toHaveCount(0);
@@ -83,7 +77,7 @@ test('the wheel zooms around the pointer, and dragging still cuts the right link
 });
 
 test('a straight drag on a zoomed map cuts only the links it crosses @prove', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const before = await rendered(page);
   const middle = lerpPoint(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
   await page.mouse.move(middle.x, middle.y);
@@ -107,7 +101,7 @@ test('a straight drag on a zoomed map cuts only the links it crosses @prove', as
 test('a two-finger gesture zooms and pans the map without cutting links @touch-only', async ({
   page,
 }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const before = await rendered(page);
   const touch = await finger(page);
   const line = await lineAcross(page, ISLAND);
@@ -147,7 +141,7 @@ test('a two-finger gesture zooms and pans the map without cutting links @touch-o
 });
 
 test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', async ({ page }) => {
-  const visit = await freePlay(page);
+  const visit = await on.freePlay(page);
   const before = await rendered(page);
   const { words } = visit;
   await page.keyboard.press('ArrowRight');
@@ -172,8 +166,7 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   for (let i = 0; i < 5; i += 1) await page.keyboard.press('+');
   await expect.poll(() => scale(page, before)).toBeCloseTo(6, 1);
   for (const { id } of MUMBAI_FIBRES) {
-    await page.locator(`[data-fibre="${id}"]`).focus();
-    await page.keyboard.press('Tab');
+    await page.locator(`[data-fibre="${id}"]`).press('Tab');
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
     const action = page.locator('.map-cable-action').first();
@@ -187,8 +180,7 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   }
   expect(await page.evaluate(() => document.querySelector('.map')!.scrollTop)).toBe(0);
 
-  await whole(visit).focus();
-  await page.keyboard.press('Enter');
+  await whole(visit).press('Enter');
   await expect(whole(visit)).toHaveCount(0);
 
   await page.keyboard.press('?');

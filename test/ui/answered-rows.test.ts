@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { en } from '../../src/i18n/en.ts';
-import { ISLAND, pay, runOf, SECOND } from '../engine/runs.ts';
+import { ISLAND, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const CUT: Intervention = { kind: 'cut', at: 1.5 * SECOND, fibres: ISLAND };
 const ROAMING: Intervention[] = [
@@ -19,8 +18,7 @@ const ROAMING: Intervention[] = [
 
 function rowsOf(interventions: Intervention[]): [string, number, number][] {
   const run = runOf({ mode: 'cp', interventions });
-  const simulation = createSimulation(run);
-  simulation.runUntil(10 * SECOND);
+  const simulation = simulated(run, 10 * SECOND);
   const { scenario } = simulation;
   return answeredRows(en, { scenario, slice: takeSlice(simulation, run) }).map(
     ({ name, answered, closed }) => [name, answered, closed],
@@ -71,8 +69,7 @@ test('counts a client without a local replica on the side of the replica that it
   };
   const interventions = [{ kind: 'cut', at: SECOND, fibres: apart } as const];
   const run = runOf({ interventions: [...interventions, looks('meera'), looks('lata')] });
-  const simulation = createSimulation({ ...run, scenario });
-  simulation.runUntil(4 * SECOND);
+  const simulation = simulated({ ...run, scenario }, 4 * SECOND);
   const rows = answeredRows(en, { scenario, slice: takeSlice(simulation, run, scenario) });
   expect(Object.fromEntries(rows.map(({ name, closed }) => [name, closed]))).toEqual({
     Mumbai: 2,

@@ -1,5 +1,5 @@
 import { act, screen } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { SECOND, pay, runOf, simulated } from '../engine/runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import {
@@ -12,8 +12,6 @@ import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { renderApp } from './render-app.tsx';
 
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 15_000 };
 const VOTES = { path: 'strategy', value: 'votes' };
 const DELHI = ['delhi-1', 'delhi-2', 'delhi-3'];
 
@@ -69,24 +67,22 @@ it('replicas that do not hear each other have a lane each, and the Byzantine one
 
 it('the page shows heights, votes and undone payments, and the inspector a replica’s blocks and votes', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   const playTo = (seconds: number): void => {
     act(() => actions.play(true));
     house.until(({ slice }) => slice.time >= seconds * SECOND);
     act(() => actions.play(false));
   };
   actions.openStage('ledgers');
-  house.until(({ scenario, replaying }) => scenario.name === 'ledgers' && replaying === null);
+  house.untilScenario('ledgers');
   actions.setSpeed(20);
   playTo(40);
-  await screen.findByRole(
-    'img',
-    { name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/ },
-    SOON,
-  );
+  await screen.findByRole('img', {
+    name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/,
+  });
   act(() => actions.inspect('delhi-2'));
   house.until(({ inside }) => inside !== null);
-  await screen.findByRole('table', { name: 'Newest blocks' }, SOON);
+  await screen.findByRole('table', { name: 'Newest blocks' });
 
   act(() => actions.tune([VOTES]));
   house.until(
@@ -94,22 +90,18 @@ it('the page shows heights, votes and undone payments, and the inspector a repli
       slice.blockTree?.replicas[0]?.tally !== undefined &&
       inside?.replicas[0]?.inside?.protocol === 'tendermint',
   );
-  await screen.findByRole(
-    'img',
-    { name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes' },
-    SOON,
-  );
+  await screen.findByRole('img', {
+    name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes',
+  });
   expect(screen.getAllByText('requests are waiting')).toHaveLength(2);
-  const votes = await screen.findByRole('table', { name: 'Votes of this round' }, SOON);
+  const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
 
   act(() => actions.tune([{ ...VOTES, value: 'chain' }]));
   playTo(73);
-  await screen.findByRole(
-    'img',
-    { name: /^Blocks\. \d+ blocks discarded: 50 payments undone\. All replicas: height \d+$/ },
-    SOON,
-  );
+  await screen.findByRole('img', {
+    name: /^Blocks\. \d+ blocks discarded: 50 payments undone\. All replicas: height \d+$/,
+  });
 });
 
 it('an undone payment is withdrawn on its phone, and BFT then shows neither it nor the chain’s violations @prove', async () => {

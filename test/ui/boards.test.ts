@@ -10,15 +10,14 @@ import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { runOf, SECOND } from '../engine/runs.ts';
+import { runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
 /** The map's value labels by site, `seconds` into a run whose north is partitioned from 20 to 40 s. */
 async function signsAt(name: string, seconds: number, language: Language = 'en') {
   const run = runOf(TRAINS.runs[name]!);
-  const simulation = createSimulation(run);
-  simulation.runUntil(seconds * SECOND);
+  const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
   const slice = takeSlice(simulation, run);
   const words = await wordsAbout(await loadWords(language), language, 'minutes');

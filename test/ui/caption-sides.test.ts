@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
@@ -22,7 +21,7 @@ import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { runOf } from '../engine/runs.ts';
+import { runOf, simulated } from '../engine/runs.ts';
 
 type Place = readonly [id: string, lon: number, lat: number, region?: string];
 
@@ -56,8 +55,7 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
       ...(fibres.length > 0 ? [{ kind: 'cut' as const, at: 2, fibres: [...fibres] }] : []),
     ],
   });
-  const simulation = createSimulation(run);
-  simulation.runUntil(1000);
+  const simulation = simulated(run, 1000);
   const { mode } = scenario.services['main']!;
   const slice = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);

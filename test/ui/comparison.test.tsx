@@ -1,18 +1,15 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { en as says } from '../../src/i18n/compare/en.ts';
 import { en as mistakes } from '../../src/i18n/bugs/en.ts';
 import { en as room } from '../../src/i18n/presenter/en.ts';
 import { shortTime } from '../../src/i18n/format.ts';
-import { builtIn, createSimulation } from '../../src/engine/index.ts';
+import { builtIn } from '../../src/engine/index.ts';
 import { levelsInForce } from '../../src/ui/text/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { runOf } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-const SOON = { timeout: 60_000 };
+import { runOf, simulated } from './runs.ts';
+import { change, click, find, get, press } from './user.ts';
 
 async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
@@ -23,15 +20,14 @@ async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<
 
 async function openComparison(house: RenderedApp): Promise<void> {
   house.settle();
-  fireEvent.click(screen.getByRole('button', { name: house.words.bar.beside }));
-  await screen.findByRole('region', { name: says.title }, SOON);
+  click(house.words.bar.beside);
+  await screen.findByRole('region', { name: says.title });
   house.settle();
   // No bug was injected, so the bug banner's all-clear message must not appear.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
-const system = (n: number, of = 3) =>
-  within(screen.getByRole('region', { name: says.system({ n, of }) }));
+const system = (n: number, of = 3) => within(get.region(says.system({ n, of })));
 
 const bars = (n: number): Record<string, string> =>
   Object.fromEntries(
@@ -49,9 +45,9 @@ const barWidth = (n: number, label: string): number =>
 test('comparing during a partition shows which mode is available, linearizable and fastest', async () => {
   const house = await renderApp({ free: true, traffic: true });
   house.until(({ playhead }) => playhead > 2_500_000);
-  fireEvent.keyDown(document.body, { key: '1' });
+  press('1');
   house.until(({ playhead }) => playhead > 9_000_000);
-  act(() => house.theatre.app.actions.play(false));
+  act(() => house.actions.play(false));
   await openComparison(house);
   screen.getByText('Available on both sides: AP (100 %) · Linearizable: CP · Fastest: AP (3 ms)');
   system(1).getByText('Raft');
@@ -60,8 +56,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   const { app } = house.theatre;
   // Simulates each compared run independently, as the CLI would.
   const alone = [app, ...app.comparedApps()].map(({ store }) => {
-    const simulation = createSimulation(store.getState().run);
-    simulation.runUntil(house.state().playhead);
+    const simulation = simulated(store.getState().run, house.state().playhead);
     return simulation.measures();
   });
   const mostViolations = Math.max(...alone.map(({ violations }) => violations.length));
@@ -84,20 +79,19 @@ test('comparing during a partition shows which mode is available, linearizable a
 
 test('an intervention applies to all compared runs', async () => {
   const house = await compared();
-  fireEvent.keyDown(document.body, { key: '1' });
+  press('1');
   house.until(({ playhead }) => playhead > 4_000_000);
-  fireEvent.click(screen.getByRole('button', { name: 'Asha: pay ₹400' }));
+  click('Asha: pay ₹400');
   house.until(({ slice }) => slice.operations.length > 0);
-  fireEvent.click(screen.getByRole('button', { name: 'Asha: pay ₹400' }));
-  await screen.findByText(/^One payment at a time: Asha still waits in system 1/, {}, SOON);
+  click('Asha: pay ₹400');
+  await screen.findByText(/^One payment at a time: Asha still waits in system 1/);
   house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
-  fireEvent.click(screen.getByRole('button', { name: 'Ravi: pay ₹300' }));
-  house.until(({ slice }) => (slice.operations[1]?.outcome ?? null) !== null);
-  house.settle();
-  fireEvent.keyDown(document.body, { key: '0' });
-  act(() => house.theatre.app.actions.setSpeed(1));
+  click('Ravi: pay ₹300');
+  house.settleAfter(({ slice }) => (slice.operations[1]?.outcome ?? null) !== null);
+  press('0');
+  act(() => house.actions.setSpeed(1));
   house.until(({ playhead }) => playhead > 12_000_000);
-  fireEvent.click(screen.getByRole('button', { name: 'Pause' }));
+  click('Pause');
   house.settle();
   const refusing = { South: '0/1, unavailable', North: '1/1, available', violations: '0' };
   expect(bars(1)).toMatchObject({ ...refusing, 'lost writes': '0', Afterwards: '–' });
@@ -125,7 +119,7 @@ test('each compared run shows a progress bar while it catches up', async () => {
 test('three compared runs under traffic re-render at most five times a second', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
-  act(() => house.theatre.app.actions.refit('crowd.size', 12));
+  act(() => house.actions.refit('crowd.size', 12));
   house.until(({ slice }) => slice.operations.length > 20);
   commits = 0;
   const seconds = 8;
@@ -139,33 +133,23 @@ test('each compared run has its own mode and dialogs', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
-  fireEvent.change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), {
-    target: { value: 'tunable' },
-  });
+  change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), 'tunable');
   house.settle();
   expect(first?.store.getState().mode).toBe('tunable');
   expect(house.state().mode).not.toBe('tunable');
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
-  const numbers = await screen.findByRole(
-    'dialog',
-    { name: /^Quorum settings.*System 2 of 3/ },
-    SOON,
-  );
-  fireEvent.click(within(numbers).getByRole('button', { name: buttons.close }));
+  const numbers = await find.dialog(/^Quorum settings.*System 2 of 3/);
+  click(buttons.close, numbers);
   fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
-  const why = await screen.findByRole(
-    'dialog',
-    { name: new RegExp(`${verdict.seeWhy}.*System 3 of 3`) },
-    SOON,
-  );
+  const why = await find.dialog(new RegExp(`${verdict.seeWhy}.*System 3 of 3`));
   expect(second?.store.getState().panel).toBe('why');
-  fireEvent.click(within(why).getByRole('button', { name: buttons.close }));
+  click(buttons.close, why);
   expect(screen.queryByRole('dialog')).toBeNull();
   const { run, playhead } = house.state();
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2: Tunable/ }));
   house.settle();
   expect(house.state().comparedRuns).toHaveLength(1);
-  fireEvent.click(screen.getByRole('button', { name: says.close }));
+  click(says.close);
   expect(screen.queryByRole('region', { name: says.title })).toBeNull();
   expect(house.state().run).toBe(run);
   expect(house.state().playhead).toBeGreaterThanOrEqual(playhead);
@@ -177,7 +161,7 @@ async function tunedComparison() {
     { path: 'services.main.write', value: 1 },
     { path: 'services.main.read', value: 2 },
   ];
-  act(() => house.theatre.app.actions.tune(changes, 'tunable'));
+  act(() => house.actions.tune(changes, 'tunable'));
   await openComparison(house);
   return house;
 }
@@ -198,7 +182,7 @@ test('custom R and W are restored in any compared run that is switched to Tunabl
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
     expect(modeSelect).not.toHaveValue('tunable');
-    fireEvent.change(modeSelect, { target: { value: 'tunable' } });
+    change(modeSelect, 'tunable');
     house.settle();
     system(n, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
   };
@@ -206,7 +190,7 @@ test('custom R and W are restored in any compared run that is switched to Tunabl
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));
   house.settle();
   expectNumbersBack(2, 2);
-  fireEvent.click(screen.getByRole('button', { name: says.add }));
+  click(says.add);
   house.settle();
   expectNumbersBack(3, 3);
 });
@@ -215,7 +199,7 @@ test('flags a compared run whose mode is overridden by the service’s own R and
   const house = await renderApp({ free: true });
   const scenario = structuredClone(builtIn('mumbai')!);
   Object.assign(scenario.services['main']!, { write: 1, read: 2 });
-  act(() => house.theatre.app.actions.openFile(JSON.stringify(runOf({ scenario }))));
+  act(() => house.actions.openFile(JSON.stringify(runOf({ scenario }))));
   await openComparison(house);
   system(2).getByText(house.words.tunable.overrides);
   system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.2, W.1/ });
@@ -229,11 +213,11 @@ test('“Repair all” heals a fault that exists only in a compared run', async 
   const { run } = house.state();
   const { fibres } = house.state().scenario.cuts[0]!;
   const interventions = [{ kind: 'cut', at: 2_000_000, fibres } as const];
-  act(() => house.theatre.app.actions.compare([{ run: { ...run, interventions }, parked: [] }]));
-  await screen.findByRole('region', { name: says.title }, SOON);
+  act(() => house.actions.compare([{ run: { ...run, interventions }, parked: [] }]));
+  await screen.findByRole('region', { name: says.title });
   house.settle();
   expect(house.state().slice.cuts).toEqual({});
-  const repair = screen.getByRole('button', { name: house.words.bar.repairAll });
+  const repair = get.button(house.words.bar.repairAll);
   expect(repair).toBeEnabled();
   fireEvent.click(repair);
   house.settle();
@@ -244,40 +228,38 @@ test('“Repair all” heals a fault that exists only in a compared run', async 
 test('comparing two branches of one run describes how their interventions differ', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
-  fireEvent.keyDown(document.body, { key: '1' });
+  press('1');
   house.settle();
   const { run } = house.state();
   expect(run.interventions).not.toHaveLength(0);
   const uncut = { ...run, interventions: [] };
-  act(() => house.theatre.app.actions.compare([{ run: uncut, parked: [] }]));
-  await screen.findByText(/Only the interventions differ\.$/, {}, SOON);
+  act(() => house.actions.compare([{ run: uncut, parked: [] }]));
+  await screen.findByText(/Only the interventions differ\.$/);
   system(1, 2).getByText('as it went');
-  await system(2, 2).findByText(/^Without the cut/, {}, SOON);
+  await system(2, 2).findByText(/^Without the cut/);
 });
 
 test('in presenter view, each caption names the compared run that it describes', async () => {
   const house = await compared();
-  const press = (key: string): void => {
-    fireEvent.keyDown(document.body, { key });
+  const step = (key: string): void => {
+    press(key);
     house.settle();
   };
-  press('1');
-  press('q');
+  step('1');
+  step('q');
   house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
-  fireEvent.click(screen.getByRole('button', { name: 'More' }));
-  fireEvent.click(await screen.findByRole('button', { name: /^Show it to a room/ }, SOON));
-  const leave = await screen.findByRole('button', { name: room.leave }, SOON);
-  press('PageUp');
-  await screen.findByText(/^CP: Asha’s request times out/, {}, SOON);
-  press('PageDown');
+  click('More');
+  fireEvent.click(await find.button(/^Show it to a room/));
+  const leave = await find.button(room.leave);
+  step('PageUp');
+  await screen.findByText(/^CP: Asha’s request times out/);
+  step('PageDown');
   // At the end of the run, the caption previews what the next key press will do.
-  await screen.findByText(/: Next: /, {}, SOON);
+  await screen.findByText(/: Next: /);
   const { run } = house.state();
-  act(() =>
-    house.theatre.app.actions.compare([{ run: { ...run, interventions: [] }, parked: [] }]),
-  );
+  act(() => house.actions.compare([{ run: { ...run, interventions: [] }, parked: [] }]));
   house.settle();
-  press('PageUp');
+  step('PageUp');
   screen.getByText(/^CP #1: Asha asks/);
   fireEvent.click(leave);
 });

@@ -5,20 +5,18 @@ import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { stableMapSummary } from '../../src/ui/page/map/stable-summary.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-const LATE = { timeout: 20_000 };
+import { change, click, find, get } from './user.ts';
 
 async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
   const house = await renderApp({ free: true, language });
-  act(() => house.theatre.app.actions.openStage('merging'));
+  act(() => house.actions.openStage('merging'));
   house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
-  act(() => house.theatre.app.actions.lookAt({ service: 'shared', key }));
+  act(() => house.actions.lookAt({ service: 'shared', key }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
   return house;
 }
 
-const sheetOf = (name: string) =>
-  screen.findByRole('region', { name: `What ${name} saw last` }, LATE);
+const sheetOf = (name: string) => screen.findByRole('region', { name: `What ${name} saw last` });
 const answered = (house: RenderedApp, client: string): void =>
   house.until(
     ({ slice }) => slice.phones.find((one) => one.client === client)?.last?.outcome === 'ok',
@@ -28,7 +26,7 @@ const signs = ({ state }: RenderedApp) =>
 
 function send(sheet: HTMLElement, label: string, text: string): void {
   const field = within(sheet).getByLabelText(label);
-  fireEvent.change(field, { target: { value: text } });
+  change(field, text);
   fireEvent.submit(field);
 }
 
@@ -51,20 +49,20 @@ test('a list item removed during a partition is removed on all replicas after th
   const drawn = mapModel(house.words, house.state(), [], false).signs;
   expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
   expect(drawn[0]!.label).toContain('marigolds, 2 kg');
-  fireEvent.click(await screen.findByRole('button', { name: 'Kabir: Look up' }, LATE));
+  fireEvent.click(await find.button('Kabir: Look up'));
   answered(house, 'kabir');
   const fibres = house.state().scenario.cuts[0]!.fibres;
-  act(() => house.theatre.app.actions.cut(fibres));
+  act(() => house.actions.cut(fibres));
   fireEvent.click(within(kabir).getByRole('button', off));
   house.until(() => new Set(signs(house)).size === 2);
   expect(within(kabir).queryByRole('button', off)).toBeNull();
   expect(within(meera).getByRole('button', off)).toBeVisible();
-  act(() => house.theatre.app.actions.heal(fibres));
+  act(() => house.actions.heal(fibres));
   house.until(() => new Set(signs(house)).size === 1);
   expect(signs(house)!.join()).not.toContain('marigolds');
   const acts = house.state().run.interventions.filter(({ kind }) => kind === 'invoke');
   expect(acts).toHaveLength(3);
-  fireEvent.click(screen.getByRole('button', { name: house.words.bar.undo }));
+  click(house.words.bar.undo);
   house.settle();
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
@@ -80,12 +78,12 @@ test('new text is appended after what its writer last wrote', async () => {
   await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
   send(meera, 'What to write next', 'x'.repeat(2000));
   house.until(({ slice }) => slice.phones.some(({ last }) => last?.why === 'size-limit'));
-  await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'), LATE);
+  await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'));
 });
 
 test('the user resolves conflicting list versions by removing an item, which merges the rest', async () => {
   const house = await lookAt('list');
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   act(() => actions.tune([{ path: 'strategy', value: 'decided-by-hand' }]));
   house.settle();
   const fibres = house.state().scenario.cuts[0]!.fibres;
@@ -106,11 +104,11 @@ test('the user resolves conflicting list versions by removing an item, which mer
     );
   waitUntilShownAs('versions');
   const meera = await sheetOf('Meera');
-  expect(within(meera).getByRole('button', { name: 'Keep it all' })).toBeVisible();
-  expect(within(meera).getByRole('button', { name: 'Take off: lamps' })).toBeVisible();
-  fireEvent.click(within(meera).getByRole('button', { name: 'Take off: sweets, 1 kg' }));
+  expect(get.button('Keep it all', meera)).toBeVisible();
+  expect(get.button('Take off: lamps', meera)).toBeVisible();
+  click('Take off: sweets, 1 kg', meera);
   waitUntilShownAs('list');
   expect(within(meera).queryByRole('button', { name: 'Keep it all' })).toBeNull();
-  expect(within(meera).getByRole('button', { name: 'Take off: lamps' })).toBeVisible();
+  expect(get.button('Take off: lamps', meera)).toBeVisible();
   expect(within(meera).queryByRole('button', { name: 'Take off: sweets, 1 kg' })).toBeNull();
 });

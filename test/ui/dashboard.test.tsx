@@ -13,9 +13,10 @@ import { divergenceSteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/shared/metrics.ts';
-import { renderApp } from './render-app.tsx';
+import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
+import { change, click, find, get } from './user.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
 const DELHI = builtIn('india')!.cuts[0]!.fibres;
@@ -45,23 +46,22 @@ function waitForPlayhead(house: RenderedApp): void {
 
 async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
-  const { actions } = house.theatre.app;
   act(() => {
-    actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
-    actions.play(false);
+    house.actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
+    house.actions.play(false);
   });
   waitForPlayhead(house);
   return house;
 }
 
 async function simulated(house: RenderedApp, ...options: string[]): Promise<RunReport> {
-  const { fragment } = house.theatre.app.actions.link({});
+  const { fragment } = house.actions.link({});
   const until = `${exactSeconds(house.state().playhead)}s`;
   const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
   return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
 }
 
-const row = (name: string): HTMLElement => screen.getByRole('region', { name });
+const row = (name: string): HTMLElement => get.region(name);
 const plain = (element: Element): string => element.textContent.replaceAll('\u00a0', ' ');
 const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
 const otherFigure = (name: string): string => plain(row(name).querySelector('.live-other')!);
@@ -130,7 +130,7 @@ describe.each([
       const dashed = charts.map((chart) => lines(chart, DASHED));
       expect(dashed[0]).toHaveLength(3);
       expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
-      fireEvent.click(screen.getByRole('radio', { name: new RegExp(`^${name}`) }));
+      fireEvent.click(get.radio(new RegExp(`^${name}`)));
       house.until((state) => state.mode === other);
       waitForPlayhead(house);
       expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
@@ -193,10 +193,9 @@ test('the latency row notes when writes no longer succeed', async () => {
 });
 
 test('during a replay, the dashboard uses the replayed scenario instead of the previous one', async () => {
-  const house = await renderApp({ free: true, lookMs: 2, mailsPerFrame: 4 });
-  house.settle();
+  const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
-  act(() => house.theatre.app.actions.showRun(run, ms(30_000)));
+  act(() => house.actions.showRun(run, ms(30_000)));
   house.until(({ replayed }) => (replayed?.metrics.time ?? 0) > ms(3000));
   const { scenario, replayed } = house.state();
   expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
@@ -209,10 +208,7 @@ test('after a switch to CP, the caption stops explaining earlier AP violations',
   ];
   const house = await renderApp({ free: true });
   act(() =>
-    house.theatre.app.actions.showRun(
-      runOf({ mode: 'ap', settings: TRAFFIC, interventions }),
-      ms(8000),
-    ),
+    house.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)),
   );
   house.until(({ slice }) => slice.switched === 'cp' && slice.violations.length > 0);
   expect(document.querySelector('.caption')).toHaveTextContent(/^Every replica can reach/);
@@ -232,9 +228,9 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
   const { availability, consistency } = await simulated(house);
   const opened = (name: RegExp): number => {
-    fireEvent.click(screen.getByRole('button', { name }));
+    click(name);
     const { listed } = house.state();
-    act(() => house.theatre.app.actions.openPanel(null));
+    act(() => house.actions.openPanel(null));
     return listed.length;
   };
   expect(opened(/South available$/)).toBe(availability.partition!.requests['south']!.closed);
@@ -250,8 +246,8 @@ test('the dashboard explains a violation caused by the user in preference to ear
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
   expect(row('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
-  fireEvent.click(screen.getByRole('button', { name: 'See why' }));
-  const why = await screen.findByRole('dialog', { name: 'See why' });
+  click('See why');
+  const why = await find.dialog('See why');
   expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
 });
 
@@ -280,14 +276,9 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
 
 test('one checkbox hides the other mode in both the charts and their table', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
-  fireEvent.click(screen.getByRole('button', { name: 'Table' }));
-  const panel = await screen.findByRole(
-    'dialog',
-    { name: 'The charts as a table' },
-    { timeout: 60_000 },
-  );
-  const third = (): string[] =>
-    [...within(panel).getByRole('row', { name: /^3\ss/ }).children].map(plain);
+  click('Table');
+  const panel = await find.dialog('The charts as a table');
+  const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
   const [south, north] = house
     .state()
     .slice.seconds[2]!.requests.toSorted((a, b) => a.side - b.side);
@@ -303,7 +294,7 @@ test('under Tunable, the dashboard sets N, R and W inline and shows whether quor
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });
-    fireEvent.change(select, { target: { value: String(value) } });
+    change(select, String(value));
     house.settle();
     waitForPlayhead(house);
   };

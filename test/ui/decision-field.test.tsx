@@ -1,13 +1,14 @@
-import { fireEvent, render, screen } from '@testing-library/react';
+import { render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { en } from '../../src/i18n/decide/en.ts';
 import { DecisionField } from '../../src/ui/panels/decide/number-field.tsx';
+import { change } from './user.ts';
 
 function type(value: string) {
   const onChange = vi.fn();
   const field = { label: 'Replicas', value: 3, range: [1, 64] as const, onChange };
   render(<DecisionField text={en} isWhole {...field} />);
-  fireEvent.change(screen.getByLabelText('Replicas'), { target: { value } });
+  change(screen.getByLabelText('Replicas'), value);
   return onChange;
 }
 

@@ -1,18 +1,15 @@
 /** The batch worker runs in this process, one message at a time. */
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
-import { createSimulation } from '../../src/engine/index.ts';
+import { SECOND, simulated } from '../engine/runs.ts';
 import { builtInSystem, valuesOf } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { OpenTrial } from '../../src/worker/batch/client.ts';
 import { runSamples } from '../../src/worker/batch/sample.ts';
-import { renderApp } from './render-app.tsx';
+import { renderApp, renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 30_000 };
+import { find, get } from './user.ts';
 
 const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
 vi.mock('../../src/worker/batch/client.ts', () => {
@@ -27,25 +24,17 @@ vi.mock('../../src/worker/batch/client.ts', () => {
 });
 const measureNext = () => act(() => batch.waiting.shift()!());
 
-const button = (name: string | RegExp) => screen.findByRole('button', { name }, SOON);
 const settled = (house: RenderedApp): void => {
   house.settle();
   house.until(({ replaying }) => replaying === null);
 };
-const eventually = (house: RenderedApp, check: () => void) =>
-  waitFor(() => {
-    house.settle();
-    check();
-  }, SOON);
 
 async function open(system: string, panel: string) {
-  const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  actions.openStage(system);
-  house.until(({ scenario, replaying }) => scenario.name === system && replaying === null);
+  const house = await renderStage(system);
+  const { actions } = house;
   actions.play(false);
-  fireEvent.click(await button(panel));
-  return { house, actions, panel: await screen.findByRole('dialog', { name: panel }, SOON) };
+  fireEvent.click(await find.button(panel));
+  return { house, actions, panel: await find.dialog(panel) };
 }
 
 it('switching off one of a scenario’s decisions recomputes the outcome', async () => {
@@ -54,21 +43,21 @@ it('switching off one of a scenario’s decisions recomputes the outcome', async
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
   expect(panel.textContent).toMatch(/An hour of the story is 10\ss of the run/);
   actions.look(60 * SECOND);
-  await eventually(house, () =>
+  await house.eventually(() =>
     expect(panel.textContent).toMatch(/gave Andheri [34]\d more answers/),
   );
 
-  (await button('Take back: Switch orders to AP')).focus();
+  (await find.button('Take back: Switch orders to AP')).focus();
   await user.keyboard('{Enter}');
-  await eventually(house, () => expect(panel.textContent).toMatch(/was refused [78]\d times\./));
+  await house.eventually(() => expect(panel.textContent).toMatch(/was refused [78]\d times\./));
   expect(house.state().run.settings).toEqual([{ path: 'timeline.to-ap.off', value: true }]);
   expect(house.state().playhead).toBe(60 * SECOND);
-  expect(document.activeElement).toBe(await button('Restore: Switch orders to AP'));
-  expect(screen.getByRole('button', { name: /^Refused [78]\d$/ })).toBeTruthy();
+  expect(document.activeElement).toBe(await find.button('Restore: Switch orders to AP'));
+  expect(get.button(/^Refused [78]\d$/)).toBeTruthy();
 
   actions.undo();
-  await eventually(house, () => expect(house.state().run.settings).toEqual([]));
-  await button('Take back: Switch orders to AP');
+  await house.eventually(() => expect(house.state().run.settings).toEqual([]));
+  await find.button('Take back: Switch orders to AP');
 });
 
 it('moving one of a scenario’s decisions in time replays the run with the new time', async () => {
@@ -95,7 +84,7 @@ it('moving one of a scenario’s decisions in time replays the run with the new 
   expect(row()).toMatch(/^03:30.* refused \d of \d\d requests\.$/);
 
   const { fragment } = actions.link({});
-  fireEvent.click(await button('Reset all'));
+  fireEvent.click(await find.button('Reset all'));
   settled(house);
   expect(house.state().run.settings).toEqual([chosen]);
   actions.openLink(fragment);
@@ -110,16 +99,16 @@ it('lists the decisions of a scenario file that is not a case study', async () =
     { ...cut, id: 'dig', by: 'builder' },
     { ...cut, id: 'unlisted', fibres: ['airoli'] },
   ];
-  house.theatre.app.actions.openFile(JSON.stringify({ ...mumbai, name: 'mine', timeline }));
-  house.until(({ scenario, replaying }) => scenario.name === 'mine' && replaying === null);
-  fireEvent.click(await button('Decisions'));
-  const panel = await screen.findByRole('dialog', { name: 'Decisions' }, SOON);
+  house.actions.openFile(JSON.stringify({ ...mumbai, name: 'mine', timeline }));
+  house.untilScenario('mine');
+  fireEvent.click(await find.button('Decisions'));
+  const panel = await find.dialog('Decisions');
   expect(within(panel).getByRole('listitem').textContent).toMatch(/^5\.0\ssbuilder: .*harbour/i);
-  fireEvent.click(await button(/^Take back: /));
-  await eventually(house, () =>
+  fireEvent.click(await find.button(/^Take back: /));
+  await house.eventually(() =>
     expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']),
   );
-  await button(/^Restore: /);
+  await find.button(/^Restore: /);
 });
 
 it('the strategy comparison grid is measured cell by cell, and can be stopped and resumed', async () => {
@@ -129,22 +118,22 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   expect(table.getAllByRole('rowheader')).toHaveLength(6);
   expect(table.getAllByRole('columnheader')).toHaveLength(4);
   measureNext();
-  await button(
+  await find.button(
     /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi served, last 2 s: 100\s%\. Violations: 0$/,
   );
 
-  await user.click(await button('Stop'));
+  await user.click(await find.button('Stop'));
   expect(batch.waiting).toEqual([]);
   expect(panel.textContent).toContain('1 of 24 runs');
-  await button('4G, AP, storm. Not measured yet');
-  await user.click(await button('Continue'));
+  await find.button('4G, AP, storm. Not measured yet');
+  await user.click(await find.button('Continue'));
   expect(batch.waiting).toHaveLength(23);
   for (let i = 0; i < 3; i++) measureNext();
-  await button(
+  await find.button(
     /^4G, CP, storm\. .* Delhi served, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,
   );
 
-  const cell = await button(/^4G, AP, storm\. Payment/);
+  const cell = await find.button(/^4G, AP, storm\. Payment/);
   const name = cell.textContent;
   const before = house.state().run;
   cell.focus();
@@ -153,15 +142,14 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   const { run, playhead, playing } = house.state();
   expect(house.state().panel).toBeNull();
   expect([run.scenario, run.mode, playhead, playing]).toEqual(['whatif', 'ap', 15 * SECOND, false]);
-  const simulation = createSimulation(run);
-  simulation.runUntil(playhead);
+  const simulation = simulated(run, playhead);
   const { violations } = builtInSystem('whatif')!.readings;
   expect(name).toContain(
     `Violations: ${valuesOf({ n: violations! }, simulation)['n']} (target missed)`,
   );
 
   actions.undo();
-  await eventually(house, () => expect(house.state().run).toEqual(before));
+  await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
 it('judges a cell by a condition that names a reading which the cell does not show', async () => {
@@ -176,11 +164,11 @@ it('judges a cell by a condition that names a reading which the cell does not sh
     grid: { ...grid, cell: [shown] },
   };
   const house = await renderApp({ free: true });
-  house.theatre.app.actions.openFile(JSON.stringify(file));
+  house.actions.openFile(JSON.stringify(file));
   house.until((state) => state.scenario.name === 'mine' && state.replaying === null);
-  fireEvent.click(await button('Compare all'));
-  const table = await screen.findByRole('table', {}, SOON);
+  fireEvent.click(await find.button('Compare all'));
+  const table = await screen.findByRole('table');
   measureNext();
-  const cell = await within(table).findByRole('button', { name: /\d\sms/ }, SOON);
+  const cell = await within(table).findByRole('button', { name: /\d\sms/ });
   expect(cell.textContent).not.toContain('target missed');
 });

@@ -1,5 +1,5 @@
-import { act, fireEvent, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { act } from '@testing-library/react';
+import { expect, it } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { unfinishedDraft } from '../../src/store/editor/draft.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
@@ -7,40 +7,36 @@ import type { Storage } from '../../src/store/state/storage.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { RICH } from '../links/rich.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
-import { change, draftIn, openEditorPanel, unfold } from './editor-harness.tsx';
+import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness.tsx';
 import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { change, click, get } from './user.ts';
 
 it('after a scenario has been run, the editor shows the run’s current settings and interventions', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
-  change(within(panel).getByLabelText(en.begin.label), 'cities');
-  fireEvent.click(within(panel).getByRole('button', { name: en.begin.open }));
-  const built = draftIn(house);
+  const { house, panel, field, draft } = await renderEditor();
+  change(field(en.begin.label), 'cities');
+  click(en.begin.open, panel);
+  const built = draft();
   expect(house.theatre.saved.get('cap-local-draft')).not.toBe('');
-  fireEvent.click(within(panel).getByRole('button', { name: en.run }));
+  click(en.run, panel);
   expect(house.theatre.saved.get('cap-local-draft')).toBe('');
   house.until(({ scenario }) => scenario.name === 'three-cities');
-  const { actions } = house.theatre.app;
-  act(() => actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable'));
+  act(() => house.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable'));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  act(() => actions.cut(['mumbai-delhi']));
+  act(() => house.actions.cut(['mumbai-delhi']));
   house.until(({ run }) => run.interventions.length === 1);
   const again = await openEditorPanel(house);
-  expect(draftIn(house).services['main']).toMatchObject({ mode: 'tunable', write: 2 });
-  expect(draftIn(house).timeline).toMatchObject([{ kind: 'cut', fibres: ['mumbai-delhi'] }]);
-  fireEvent.click(within(again).getByRole('button', { name: en.undo }));
-  expect(draftIn(house)).toEqual(built);
+  expect(draft().services['main']).toMatchObject({ mode: 'tunable', write: 2 });
+  expect(draft().timeline).toMatchObject([{ kind: 'cut', fibres: ['mumbai-delhi'] }]);
+  click(en.undo, again);
+  expect(draft()).toEqual(built);
 });
 
 it('an unsaved draft survives a reload', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { house, panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
-  change(within(panel).getByLabelText(en.fields.name), 'half-made');
-  change(within(panel).getByLabelText(en.fields.detectionDelay), '');
-  const left = draftIn(house);
+  change(field(en.fields.name), 'half-made');
+  change(field(en.fields.detectionDelay), '');
+  const left = draft();
   house.theatre.app.save();
   const again = openAppHarness({ saved: house.theatre.saved });
   again.until(({ replaying }) => replaying === null);
@@ -109,7 +105,7 @@ it.each(['number', 'string'] as const)(
     expect(draft).not.toBeNull();
     act(() => editorOf(house.theatre.app).replace(draft));
     const panel = await openEditorPanel(house);
-    expect(within(panel).getByRole('button', { name: en.run })).toBeDisabled();
+    expect(get.button(en.run, panel)).toBeDisabled();
     const { unfold: open } = editorOf(house.theatre.app);
     act(() => {
       for (const [list, items] of Object.entries(draft)) {
@@ -126,12 +122,11 @@ it.each(['number', 'string'] as const)(
 
 it('the user’s interventions are added to the draft’s timeline', async () => {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  act(() => actions.cut(['harbour']));
+  act(() => house.actions.cut(['harbour']));
   house.until(({ run }) => run.interventions.length === 1);
   const panel = await openEditorPanel(house);
   expect(draftIn(house).timeline).toHaveLength(1);
-  fireEvent.click(within(panel).getByRole('button', { name: en.run }));
+  click(en.run, panel);
   house.until(({ run }) => typeof run.scenario !== 'string');
   expect(house.state().run.scenario).toEqual(draftIn(house));
   expect(house.state().panel).toBeNull();

@@ -1,14 +1,19 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, fireEvent, within } from '@testing-library/react';
 import type { Scenario } from '../../src/engine/index.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import type { RenderedApp } from './render-app.tsx';
+import { renderApp } from './render-app.tsx';
 
-const SOON = { timeout: 60_000 };
+export const openEditorPanel = (house: RenderedApp) => house.openPanel('editor', en.title);
 
-export async function openEditorPanel(house: RenderedApp): Promise<HTMLElement> {
-  act(() => house.theatre.app.actions.openPanel('editor'));
-  return screen.findByRole('dialog', { name: en.title }, SOON);
+/** Renders free play with the editor open. `draft` returns its current draft. */
+export async function renderEditor() {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
+  const editor = editorOf(house.theatre.app);
+  const field = (label: string) => within(panel).getByLabelText<HTMLSelectElement>(label);
+  return { house, panel, editor, field, draft: () => draftIn(house) };
 }
 
 export const draftIn = (house: RenderedApp): Scenario =>
@@ -25,7 +30,3 @@ export function unfold(panel: HTMLElement, section: string): void {
     fireEvent(details, new Event('toggle'));
   });
 }
-
-export const change = (field: HTMLElement, value: string): void => {
-  fireEvent.change(field, { target: { value } });
-};

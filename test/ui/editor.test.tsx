@@ -1,9 +1,8 @@
 import { act, fireEvent, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { BUILT_IN, needsLog } from '../../src/engine/index.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
 import { problemsOf } from '../../src/store/editor/draft.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
 import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,
@@ -13,10 +12,8 @@ import { frameAround, placeAt, pointOf, shows } from '../../src/ui/panels/editor
 import { en } from '../../src/i18n/editor/en.ts';
 import { merging as MERGING } from '../../src/engine/systems/merging/scenario.ts';
 import { RICH } from '../links/rich.ts';
-import { change, draftIn, openEditorPanel, unfold } from './editor-harness.tsx';
-import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { renderEditor, unfold } from './editor-harness.tsx';
+import { change, click, get } from './user.ts';
 
 it('a new intervention of each kind is valid in every scenario that supports the kind', () => {
   // upi-evening is skipped: it is just `upi` plus background traffic.
@@ -51,143 +48,134 @@ it('suggested timeline entries alternate between a partition and its repair', ()
 });
 
 it('every intervention kind can be selected in the timeline, and each selection can be undone', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
-  fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
-  const line = within(panel).getByRole('group', { name: en.things.timeline({ name: '1' }) });
+  click(en.add.act, panel);
+  const line = get.group(en.things.timeline({ name: '1' }), panel);
   for (const kind of EDITOR_INTERVENTION_KINDS.slice(1)) {
-    fireEvent.change(within(line).getByLabelText(en.fields.act), { target: { value: kind } });
-    expect(draftIn(house).timeline[0]!.kind).toBe(kind);
-    expect(problemsOf(draftIn(house))).toEqual([]);
+    change(within(line).getByLabelText(en.fields.act), kind);
+    expect(draft().timeline[0]!.kind).toBe(kind);
+    expect(problemsOf(draft())).toEqual([]);
     // Besides the kind selector, there is at least one field for the intervention's target.
     expect(line.querySelectorAll('select, input[type=checkbox]').length).toBeGreaterThan(1);
   }
-  const undo = within(panel).getByRole('button', { name: en.undo });
+  const undo = get.button(en.undo, panel);
   for (const kind of EDITOR_INTERVENTION_KINDS.toReversed()) {
-    expect(draftIn(house).timeline[0]!.kind).toBe(kind);
+    expect(draft().timeline[0]!.kind).toBe(kind);
     if (kind !== EDITOR_INTERVENTION_KINDS[0]) fireEvent.click(undo);
   }
   fireEvent.click(undo);
-  expect(draftIn(house).timeline).toEqual([]);
-  fireEvent.click(within(panel).getByRole('button', { name: en.redo }));
-  expect(draftIn(house).timeline).toHaveLength(1);
+  expect(draft().timeline).toEqual([]);
+  click(en.redo, panel);
+  expect(draft().timeline).toHaveLength(1);
 });
 
 it('a takeover’s delay can be set and cleared, and a transfer has none @prove', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
   change(within(panel).getByLabelText(en.fields.act), 'takeover');
   change(within(panel).getByLabelText(en.fields.opensAfter), '2.5');
-  expect(draftIn(house).timeline).toMatchObject([{ kind: 'takeover', delay: 2_500_000 }]);
+  expect(draft().timeline).toMatchObject([{ kind: 'takeover', delay: 2_500_000 }]);
   change(within(panel).getByLabelText(en.fields.opensAfter), '');
-  expect(draftIn(house).timeline[0]).not.toHaveProperty('delay');
+  expect(draft().timeline[0]).not.toHaveProperty('delay');
   change(within(panel).getByLabelText(en.fields.act), 'transfer');
   expect(within(panel).queryByLabelText(en.fields.opensAfter)).toBeNull();
 });
 
 it('typing in one field is a single undo step', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
-  const delay = within(panel).getByLabelText(en.fields.detectionDelay);
-  for (const text of ['1', '15', '150']) fireEvent.change(delay, { target: { value: text } });
-  expect(draftIn(house).detectionDelay).toBe(150_000);
-  fireEvent.change(delay, { target: { value: '' } });
+  const delay = field(en.fields.detectionDelay);
+  for (const text of ['1', '15', '150']) change(delay, text);
+  expect(draft().detectionDelay).toBe(150_000);
+  change(delay, '');
   expect(delay.getAttribute('aria-invalid')).toBe('true');
-  const run = within(panel).getByRole('button', { name: en.run });
+  const run = get.button(en.run, panel);
   expect(run).toHaveProperty('disabled', true);
   expect(within(panel).getAllByText(/is missing\.$/).length).toBeGreaterThan(0);
-  fireEvent.click(within(panel).getByRole('button', { name: en.undo }));
-  expect(draftIn(house).detectionDelay).toBe(200_000);
+  click(en.undo, panel);
+  expect(draft().detectionDelay).toBe(200_000);
   expect(run).toHaveProperty('disabled', false);
 });
 
 it('a client can be switched between manual control and an automatic workload', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.clients);
   unfold(panel, 'Asha');
-  const before = draftIn(house);
-  const by = within(panel).getByLabelText(en.byItself);
+  const before = draft();
+  const by = field(en.byItself);
   fireEvent.click(by);
-  expect(problemsOf(draftIn(house))).toEqual([]);
-  fireEvent.change(within(panel).getByLabelText(en.fields.gapMin), { target: { value: '900' } });
-  fireEvent.change(within(panel).getByLabelText(en.fields.readShare), { target: { value: '25' } });
-  expect(draftIn(house).clients[0]!.workload).toMatchObject({
+  expect(problemsOf(draft())).toEqual([]);
+  change(field(en.fields.gapMin), '900');
+  change(field(en.fields.readShare), '25');
+  expect(draft().clients[0]!.workload).toMatchObject({
     gapMin: 900_000,
     readShare: 0.25,
     keys: ['wallet'],
   });
-  fireEvent.change(within(panel).getByLabelText(en.fields.gapMin), { target: { value: '3000' } });
-  expect(problemsOf(draftIn(house))).toMatchObject([{ path: 'clients.0.workload.gapMin' }]);
+  change(field(en.fields.gapMin), '3000');
+  expect(problemsOf(draft())).toMatchObject([{ path: 'clients.0.workload.gapMin' }]);
   fireEvent.click(by);
-  expect(draftIn(house).clients).toEqual(before.clients);
+  expect(draft().clients).toEqual(before.clients);
 });
 
 it('a host’s clock offset and disk latency can be set and cleared', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.hosts);
   unfold(panel, 'BKC');
-  change(within(panel).getByLabelText(en.fields.clockOffset), '-250');
-  fireEvent.click(within(panel).getByLabelText(en.disk));
-  expect(draftIn(house).hosts[2]).toMatchObject({
+  change(field(en.fields.clockOffset), '-250');
+  fireEvent.click(field(en.disk));
+  expect(draft().hosts[2]).toMatchObject({
     id: 'bkc',
     clockOffset: -250_000,
     disk: { kind: 'uniform' },
   });
-  expect(problemsOf(draftIn(house))).toEqual([]);
-  change(within(panel).getByLabelText(en.fields.clockOffset), '');
-  fireEvent.click(within(panel).getByLabelText(en.disk));
-  expect(draftIn(house).hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
+  expect(problemsOf(draft())).toEqual([]);
+  change(field(en.fields.clockOffset), '');
+  fireEvent.click(field(en.disk));
+  expect(draft().hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
 });
 
 it('a link accepts each latency distribution and shows its p50 and p99', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
-  const latency = () => draftIn(house).fibres.find(({ id }) => id === 'harbour')!.latency;
-  const kind = within(panel).getByLabelText(en.fields.kind);
+  const latency = () => draft().fibres.find(({ id }) => id === 'harbour')!.latency;
+  const kind = field(en.fields.kind);
   for (const law of ['constant', 'exponential', 'pareto', 'uniform', 'mixture'] as const) {
     change(kind, law);
     expect(latency().kind).toBe(law);
-    expect(problemsOf(draftIn(house))).toEqual([]);
+    expect(problemsOf(draft())).toEqual([]);
   }
   expect(panel).toHaveTextContent(en.part({ n: 1, share: '90' }));
   expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
   // Extra digits appear when p50 and p99 would otherwise round to the same value.
   change(kind, 'uniform');
-  change(within(panel).getByLabelText(en.fields.min), '19.5');
-  change(within(panel).getByLabelText(en.fields.max), '20.5');
+  change(field(en.fields.min), '19.5');
+  change(field(en.fields.max), '20.5');
   expect(panel).toHaveTextContent(/p50 20\sms, p99 20\.\d+\sms/);
   change(kind, 'mixture');
   const [first] = within(panel).getAllByLabelText(en.fields.weight);
   change(first!, '3');
   expect(panel).toHaveTextContent(en.part({ n: 1, share: '75' }));
-  fireEvent.click(within(panel).getByRole('button', { name: en.add.part }));
-  fireEvent.click(within(panel).getByRole('button', { name: 'Remove part 2' }));
+  click(en.add.part, panel);
+  click('Remove part 2', panel);
   expect(latency()).toMatchObject({ kind: 'mixture', parts: [{ weight: 3 }, { weight: 1 }] });
-  change(within(panel).getByLabelText(en.fields.capacity), '12.5');
-  expect(draftIn(house).fibres.find(({ id }) => id === 'harbour')!.capacity).toBe(12_500);
-  fireEvent.click(within(panel).getByLabelText(en.reverse));
-  expect(draftIn(house).fibres.find(({ id }) => id === 'harbour')!.reverse).toEqual(latency());
-  expect(problemsOf(draftIn(house))).toEqual([]);
+  change(field(en.fields.capacity), '12.5');
+  expect(draft().fibres.find(({ id }) => id === 'harbour')!.capacity).toBe(12_500);
+  fireEvent.click(field(en.reverse));
+  expect(draft().fibres.find(({ id }) => id === 'harbour')!.reverse).toEqual(latency());
+  expect(problemsOf(draft())).toEqual([]);
 });
 
 it('a named cut can be added, renamed, given other links and given names for its sides', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.cuts);
-  fireEvent.click(within(panel).getByRole('button', { name: en.add.cut }));
-  const cut = () => draftIn(house).cuts.at(-1)!;
+  click(en.add.cut, panel);
+  const cut = () => draft().cuts.at(-1)!;
   expect(cut()).toMatchObject({ id: 'nariman-point', groups: [] });
-  const made = within(panel).getByRole('group', {
-    name: en.things.cuts({ name: 'Nariman Point' }),
-  });
+  const made = get.group(en.things.cuts({ name: 'Nariman Point' }), panel);
   change(within(made).getByLabelText('Nariman Point'), 'the-tip');
   change(within(made).getByLabelText('Worli, BKC, Andheri and Vashi'), 'main-land');
   expect(cut().groups).toEqual([
@@ -202,32 +190,29 @@ it('a named cut can be added, renamed, given other links and given names for its
   change(name, 'tip');
   fireEvent.blur(name);
   expect(cut().id).toBe('tip');
-  expect(problemsOf(draftIn(house))).toEqual([]);
+  expect(problemsOf(draft())).toEqual([]);
 });
 
 it('a duplicate name stays pending in its field and is applied once the name is free', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
-  const named = (): HTMLInputElement => within(panel).getByLabelText(en.name);
-  const run = within(panel).getByRole('button', { name: en.run });
+  const named = () => field(en.name);
+  const run = get.button(en.run, panel);
   change(named(), 'airoli');
   fireEvent.blur(named());
   expect(named()).toHaveAttribute('aria-invalid', 'true');
   // An unrelated edit keeps the pending name.
-  change(within(panel).getByLabelText(en.fields.loss), '2');
+  change(field(en.fields.loss), '2');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeDisabled();
   // Removing the link that had the name lets the rename apply.
-  act(() =>
-    editorOf(house.theatre.app).edit(null, (draft) => removeEntity(draft, 'fibre', 'airoli')),
-  );
+  act(() => editor.edit(null, (now) => removeEntity(now, 'fibre', 'airoli')));
   unfold(panel, 'Airoli');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeEnabled();
-  expect(draftIn(house).cuts[0]!.fibres).toContain('airoli');
-  const undo = within(panel).getByRole('button', { name: en.undo });
+  expect(draft().cuts[0]!.fibres).toContain('airoli');
+  const undo = get.button(en.undo, panel);
   for (const left of ['airoli', 'airoli', 'harbour']) {
     fireEvent.click(undo);
     unfold(panel, 'harbour');
@@ -237,10 +222,9 @@ it('a duplicate name stays pending in its field and is applied once the name is 
 });
 
 it('clicking a validation error expands its section and focuses the field', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, field } = await renderEditor();
   unfold(panel, en.sections.whole);
-  change(within(panel).getByLabelText(en.fields.duration), '-1');
+  change(field(en.fields.duration), '-1');
   const whole = within(panel).getByText(en.sections.whole).closest('details')!;
   act(() => {
     whole.open = false;
@@ -249,7 +233,7 @@ it('clicking a validation error expands its section and focuses the field', asyn
   expect(within(panel).queryByLabelText(en.fields.duration)).toBeNull();
   const wrong = within(panel).getByRole('list', { name: en.wrong });
   fireEvent.click(within(wrong).getByRole('button'));
-  const duration = within(panel).getByLabelText(en.fields.duration);
+  const duration = field(en.fields.duration);
   expect(duration).toHaveFocus();
   fireEvent.keyDown(duration, { key: 'z', ctrlKey: true });
   expect(duration).toHaveValue(60);
@@ -258,20 +242,19 @@ it('clicking a validation error expands its section and focuses the field', asyn
 });
 
 it('removing a site reports the dependent items that were removed with it', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, draft } = await renderEditor();
   unfold(panel, 'Vashi');
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
-  fireEvent.click(within(panel).getByRole('button', { name: remove }));
+  click(remove, panel);
   expect(panel).toHaveTextContent(
     'It can run. Removed with it: 3 cables, 1 machine and 1 named cut. Undo edit brings all back.',
   );
   expect(within(panel).getByText(en.sections.sites).closest('summary')).toHaveFocus();
-  fireEvent.click(within(panel).getByRole('button', { name: en.undo }));
+  click(en.undo, panel);
   expect(panel).not.toHaveTextContent('Removed with it');
-  expect(draftIn(house).hosts).toHaveLength(5);
+  expect(draft().hosts).toHaveLength(5);
   for (const n of [1, 2]) {
-    fireEvent.click(within(panel).getByRole('button', { name: en.add.site }));
+    click(en.add.site, panel);
     const items = within(panel).getAllByRole('group', { name: /^Place/ });
     expect(items.map((item) => item.getAttribute('aria-label'))).toEqual([`Place place-${n}`]);
   }
@@ -297,69 +280,65 @@ it('the editor’s minimap shows all sites and converts between points and coord
 });
 
 it('shows a file-open error next to the draft’s status until the next edit', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
-  const before = draftIn(house);
+  const { panel, field, draft } = await renderEditor();
+  const before = draft();
   const file = new File(['{"version":1,"name":"<b>"}'], 'absurd.json');
-  fireEvent.change(within(panel).getByLabelText(en.open), { target: { files: [file] } });
-  const said = await within(panel).findByRole('alert', {}, { timeout: 60_000 });
+  fireEvent.change(field(en.open), { target: { files: [file] } });
+  const said = await within(panel).findByRole('alert');
   expect(said).toHaveTextContent(/^This file was not opened\./);
   expect(said.parentElement).toContainElement(within(panel).getByText(en.runs));
-  expect(draftIn(house)).toEqual(before);
+  expect(draft()).toEqual(before);
   unfold(panel, en.sections.whole);
-  change(within(panel).getByLabelText(en.fields.name), 'renamed');
+  change(field(en.fields.name), 'renamed');
   expect(within(panel).queryByRole('alert')).toBeNull();
 });
 
 it('a timeline request offers only the operations and fields that its key’s datatype supports', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, editor, field, draft } = await renderEditor();
   const { timeline, ...merging } = MERGING;
   const item = timeline.find((each) => each.kind === 'invoke')!;
-  act(() => editorOf(house.theatre.app).edit(null, () => ({ ...merging, timeline: [item] })));
+  act(() => editor.edit(null, () => ({ ...merging, timeline: [item] })));
   unfold(panel, en.sections.timeline);
-  act(() => editorOf(house.theatre.app).showNew('timeline.0'));
-  const field = (label: string) => within(panel).getByLabelText<HTMLSelectElement>(label);
+  act(() => editor.showNew('timeline.0'));
   const asks = () => [...field(en.fields.change).options].map(({ value }) => value);
-  const now = () => draftIn(house).timeline[0];
+  const now = () => draft().timeline[0];
   expect(asks()).toEqual(['check', 'act:add', 'act:remove']);
   expect(within(panel).queryByLabelText(en.fields.amount)).toBeNull();
   const fields = () => {
     const line = now();
     return line?.kind === 'invoke' && line.act.kind === 'change' ? line.act.change : null;
   };
-  change(within(panel).getByLabelText(en.ownFields.text), 'lamps');
+  change(field(en.ownFields.text), 'lamps');
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });
-  change(within(panel).getByLabelText(en.ownFields.text), '');
-  expect(problemsOf(draftIn(house))).toHaveLength(1);
+  change(field(en.ownFields.text), '');
+  expect(problemsOf(draft())).toHaveLength(1);
   // The text key "page" has no add operation, so the request resets to a read.
   change(field(en.ofKept('list').fields.key), 'page');
   expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
-  expect(problemsOf(draftIn(house))).toEqual([]);
+  expect(problemsOf(draft())).toEqual([]);
   change(field(en.fields.change), 'act:insert');
-  change(within(panel).getByLabelText(en.ownFields.place), '4');
-  change(within(panel).getByLabelText(en.ownFields.text), 'oil ');
+  change(field(en.ownFields.place), '4');
+  change(field(en.ownFields.text), 'oil ');
   expect(fields()).toEqual({ kind: 'act', name: 'insert', fields: { at: 4, text: 'oil ' } });
-  expect(problemsOf(draftIn(house))).toEqual([]);
+  expect(problemsOf(draft())).toEqual([]);
   change(field(en.fields.client), 'sunita');
   // The likes counter is a CRDT, so the editor offers no operation that overwrites it.
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
-  change(within(panel).getByLabelText(en.ofKept('likes').fields.amount), '3');
+  change(field(en.ofKept('likes').fields.amount), '3');
   expect(now()).toMatchObject({ act: { key: 'likes', change: { kind: 'add', amount: 3 } } });
-  expect(problemsOf(draftIn(house))).toEqual([]);
+  expect(problemsOf(draft())).toEqual([]);
 });
 
 it('labels counters of likes and seats without wallet or rupee wording', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
+  const { panel, editor, field } = await renderEditor();
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
-  act(() => editorOf(house.theatre.app).edit(null, () => ({ ...MERGING, timeline: [] })));
+  act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));
   for (const path of ['services.likes', 'services.seats', `clients.${fan}`])
-    act(() => editorOf(house.theatre.app).goTo(path));
-  expect(within(panel).getByLabelText('Likes at the start')).toHaveValue(0);
-  expect(within(panel).getByLabelText('Seats at the start')).toHaveValue(90);
-  expect(within(panel).getByLabelText('Likes at once, at most')).toHaveValue(1);
+    act(() => editor.goTo(path));
+  expect(field('Likes at the start')).toHaveValue(0);
+  expect(field('Seats at the start')).toHaveValue(90);
+  expect(field('Likes at once, at most')).toHaveValue(1);
   expect(panel).toHaveTextContent('Remove counter likes');
   expect(panel).not.toHaveTextContent(/in rupees|wallets|Wallet(?!, card, NEFT)/);
 });

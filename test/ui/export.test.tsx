@@ -1,18 +1,14 @@
-import { fireEvent, screen, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
 import { csvOf, mergeTables } from '../../src/report/csv.ts';
 import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
 import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
 import { textWidth } from '../../src/render/text-width.ts';
 import { sumAvailability } from '../../src/ui/text/figures.ts';
-import { renderApp } from './render-app.tsx';
+import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { ISLAND, check, ms, pay, runOf } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because lazy chunks load slowly on a busy machine. */
-const SOON = { timeout: 60_000 };
+import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
+import { click, download, find, get, textsOf } from './user.ts';
 
 /** An RFC 4180 CSV parser, independent of the code under test. */
 function readCsv(text: string): string[][] {
@@ -27,39 +23,21 @@ function readCsv(text: string): string[][] {
 }
 
 /** Plays an AP run with a partition, payments on both sides and a repair, so every metric has data. */
-async function playConflictingRun(): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
+function playConflictingRun(): Promise<RenderedApp> {
   const interventions = [
-    { kind: 'cut', at: ms(1600), fibres: ISLAND } as const,
-    pay(ms(2600), 'asha', 400),
-    pay(ms(2700), 'ravi', 300),
+    ...DOUBLE_SPEND,
     check(ms(3500), 'asha'),
     { kind: 'heal', at: ms(4000), fibres: ISLAND } as const,
     pay(ms(7000), 'ravi', 5000),
   ];
-  actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions })));
-  house.until(({ run }) => run.interventions.length === interventions.length);
-  actions.setSpeed(1);
-  actions.play(true);
-  house.until(({ slice }) => slice.time > ms(9000));
-  actions.play(false);
-  house.settle();
-  return house;
+  return renderPlayed(runOf({ mode: 'ap', interventions }), ms(9000));
 }
 
 async function saved(name: string): Promise<string> {
-  const blobs: Blob[] = [];
-  const create = vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
-    blobs.push(blob as Blob);
-    return 'blob:here';
-  });
-  fireEvent.click(screen.getByRole('button', { name: 'Share' }));
-  fireEvent.click(screen.getByRole('button', { name, hidden: true }));
-  await vi.waitFor(() => expect(blobs.length).toBe(1));
-  create.mockRestore();
-  fireEvent.click(screen.getByRole('button', { name: 'Close' }));
-  return blobs[0]!.text();
+  click('Share');
+  const file = await download(screen.getByRole('button', { name, hidden: true }));
+  click('Close');
+  return file.text();
 }
 
 it('the exported totals match the numbers on the page', async () => {
@@ -68,22 +46,20 @@ it('the exported totals match the numbers on the page', async () => {
   const value = (name: string): number => Number(rows.get(name)?.[1]);
   const ratio = (name: string): string => `${rows.get(name)?.[1]}/${rows.get(name)?.[2]}`;
 
-  expect(screen.getByRole('region', { name: 'Consistency' })).toHaveTextContent(
-    `${value('contradictions')} violation`,
-  );
+  expect(get.region('Consistency')).toHaveTextContent(`${value('contradictions')} violation`);
   expect(value('contradicting')).toBe(3);
   expect([ratio('rule.write'), ratio('rule.read')]).toEqual(['1/5', '1/5']);
 
-  house.theatre.app.actions.openPanel('measures');
-  const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
+  house.actions.openPanel('measures');
+  const drawer = await find.dialog('Metrics');
   for (const [place, { id }] of house.state().scenario.sites.entries()) {
     const { answered, closed } = house.state().slice.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);
   }
-  const latency = within(drawer).getByRole('table', { name: 'Latency' });
+  const latency = get.table('Latency', drawer);
   for (const [i, kind] of ['read', 'write'].entries()) {
     const row = within(latency).getAllByRole('row')[i + 1]!;
-    const [, many, ...times] = [...row.children].map((cell) => cell.textContent);
+    const [, many, ...times] = textsOf(row.children);
     expect(many).toBe(String(value(`latencyMs.${kind}.count`)));
     for (const [j, part] of ['p50', 'p99', 'max'].entries()) {
       const millis = Math.round(value(`latencyMs.${kind}.${part}`));
@@ -121,8 +97,8 @@ it('the per-second export matches the charts’ data', async () => {
 it('in a comparison, the export includes every compared run', async () => {
   const house = await playConflictingRun();
   const { run } = house.state();
-  house.theatre.app.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);
-  await screen.findByRole('region', { name: 'Side by side' }, SOON);
+  house.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);
+  await screen.findByRole('region', { name: 'Side by side' });
   house.settle();
   const [heads, ...rows] = readCsv(await saved('Save the totals'));
   expect(heads!.slice(0, 3)).toEqual(['system', 'name', 'value']);

@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -7,18 +7,13 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Language } from '../../src/engine/internal.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { loadFlowWords } from '../../src/i18n/catalogues.ts';
-import { renderApp } from './render-app.tsx';
+import { renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 15_000 };
+import { find, get, press } from './user.ts';
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, language, map: <LiveMap /> });
-  const { actions } = house.theatre.app;
-  const name = typeof stage === 'string' ? stage : stage.name;
-  actions.openStage(stage);
-  house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
+  const house = await renderStage(stage, { language, map: <LiveMap /> });
+  const { actions } = house;
   actions.setSpeed(10);
   actions.play(true);
   house.until(({ playhead }) => playhead > 2 * SECOND);
@@ -27,15 +22,13 @@ async function open(stage: string | Scenario, language: Language = 'en'): Promis
 
 async function openUpi(): Promise<RenderedApp> {
   const house = await open('upi');
-  await screen.findByRole('button', { name: 'Meera: Pay Divya ₹300' }, SOON);
-  await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/), SOON);
-  await screen.findByRole('button', { name: /^Delhi bank.*Kabir’s account/ }, SOON);
+  await find.button('Meera: Pay Divya ₹300');
+  await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/));
+  await find.button(/^Delhi bank.*Kabir’s account/);
   return house;
 }
 
-const press = (key: string) => fireEvent.keyDown(document.body, { key });
-const phone = (name = 'Meera') =>
-  screen.getByRole('region', { name: new RegExp(`^${name}’s phone`) });
+const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
 /** Without CSS, both the wide and the narrow variant are rendered. */
 const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
 const calls = (): string[] =>
@@ -44,7 +37,7 @@ const calls = (): string[] =>
     .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
 const caption = (): string =>
   document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
-const tag = (name: string | RegExp) => screen.findByRole('img', { name }, SOON);
+const tag = (name: string | RegExp) => screen.findByRole('img', { name });
 const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
   slice.flows?.trails[client];
 
@@ -67,8 +60,8 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
   await tag(/: ₹300 in flight$/);
   await tag('Bengaluru bank: 1 call unanswered');
-  screen.getByRole('button', { name: /^Mumbai bank.*₹4,700, Meera’s account/ });
-  screen.getByRole('button', { name: /^Switch, Chennai.*1, unfinished/ });
+  get.button(/^Mumbai bank.*₹4,700, Meera’s account/);
+  get.button(/^Switch, Chennai.*1, unfinished/);
   house.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
   press('0');
   house.until(({ slice }) => slice.groups.length === 1);
@@ -84,13 +77,13 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
 it('shows a credit whose reply was lost, and the money created by refunding on timeout', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
-  house.theatre.app.actions.tune([{ path: 'strategy', value: 'hasty' }]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
+  house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
   house.until(({ replaying }) => replaying === null);
   press('2');
   house.until(({ slice }) => slice.faults.blocked.length > 0);
   expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
-  await user.click(screen.getByRole('button', { name: 'Meera: Pay Divya ₹300' }));
+  await user.click(get.button('Meera: Pay Divya ₹300'));
   house.until((state) => trailOf(state)?.operation.outcome === 'declined');
   expect(calls()).toEqual([
     'debit ₹300 Mumbai bank rolled back',
@@ -98,9 +91,9 @@ it('shows a credit whose reply was lost, and the money created by refunding on t
     'refund Mumbai bank done',
   ]);
   await tag(/: ₹300 from nowhere$/);
-  await user.click(within(trail()).getByRole('button', { name: 'All calls' }));
-  const panel = await screen.findByRole('dialog', { name: 'Where the money is' }, SOON);
-  const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ }, SOON);
+  await user.click(get.button('All calls', trail()));
+  const panel = await find.dialog('Where the money is');
+  const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ });
   expect(row).toHaveTextContent('none yet');
   expect(panel).toHaveTextContent('may pay the same rupees twice');
 });
@@ -125,11 +118,11 @@ it('pays the chosen amount to the chosen payee', async () => {
 it('an open circuit breaker is marked on the map and reported to the payer', async () => {
   const house = await openUpi();
   const path = 'services.switch.raft.breaker';
-  house.theatre.app.actions.tune([
+  house.actions.tune([
     { path: `${path}.after`, value: 1 },
     { path: `${path}.pause`, value: 30 * SECOND },
   ]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(2), SOON);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(2));
   const becomes = (state: string) =>
     house.until(({ slice }) => slice.flows?.links.at(-1)?.breaker === state);
   becomes('closed');
@@ -157,7 +150,7 @@ it.each(['hi-Latn', 'hi'] as const)('names a payment’s calls in %s', async (la
   await waitFor(() => {
     expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
     expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
-  }, SOON);
+  });
 });
 
 it('displays a user-defined multi-step transaction with its own call and stage names', async () => {
@@ -188,53 +181,50 @@ it('displays a user-defined multi-step transaction with its own call and stage n
     invariants: [],
     strategies: {},
   } as Scenario);
-  const { actions } = house.theatre.app;
-  actions.cut(mumbai.fibres.map(({ id }) => id));
+  house.actions.cut(mumbai.fibres.map(({ id }) => id));
   house.until(({ slice }) => slice.groups.length > 1);
-  actions.pay('asha', 200);
+  house.actions.pay('asha', 200);
   house.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
   await waitFor(() => {
     expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
     expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
     expect(calls()[0]).toMatch(/^debit ₹200 till has not arrived/);
-  }, SOON);
+  });
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
-  await screen.findByRole('button', { name: /₹400, till/ }, SOON);
+  await find.button(/₹400, till/);
   // With every cable cut, several sides on one island share a pattern. Each needs its own React key.
   expect(errors).not.toHaveBeenCalled();
 });
 
 it('shows how much each city has contributed to a merged wallet', async () => {
   const house = await open('paytm');
-  const { actions } = house.theatre.app;
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
-  actions.pay('divya', 200);
-  actions.pay('kabir', 150);
+  house.actions.pay('divya', 200);
+  house.actions.pay('kabir', 150);
   house.until(({ slice }) => Object.keys(slice.lacking ?? {}).length === 5);
   expect(house.state().slice).toMatchObject({
     contributions: { bengaluru: -200, delhi: -150 },
     lacking: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
   });
   await tag('Delhi: −₹150 here');
-  await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/, {}, SOON);
+  await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/);
   press('0');
   house.until(({ slice }) => slice.belowZero?.['mumbai']?.includes('wallet') === true);
   await tag(/^Mumbai: .*below zero$/);
-  await screen.findByRole('button', { name: /^Mumbai.*-₹50, Divya \+ Kabir/ }, SOON);
+  await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
 it('draws a saga’s whole plan, and a compensation that was lost under its step', async () => {
   const house = await open('microservices');
-  const { actions } = house.theatre.app;
-  actions.tune([{ path: 'strategy', value: 'refund-once' }]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
+  house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
   house.until(({ replaying }) => replaying === null);
-  await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'), SOON);
-  actions.pay('kabir', 200);
+  await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'));
+  house.actions.pay('kabir', 200);
   house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
-  actions.cut(['pay-line']);
+  house.actions.cut(['pay-line']);
   house.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
   expect(calls()).toEqual([
     'save Orders rolled back',

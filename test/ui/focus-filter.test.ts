@@ -8,7 +8,7 @@ import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
 import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
 import { slotsOf } from '../../src/ui/text/slots.ts';
 import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';
-import { runOf, SECOND } from '../engine/runs.ts';
+import { runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const { scenario } = MERGING;
@@ -18,8 +18,7 @@ const focusedOn = (service: string, key: string): Scenario => ({
 });
 
 test('the event log shows only the service and key being viewed, plus link events', () => {
-  const simulation = createSimulation(runOf({ scenario }));
-  simulation.runUntil(10.5 * SECOND);
+  const simulation = simulated(runOf({ scenario }), 10.5 * SECOND);
   const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
   for (const [service, key] of [
     ['likes', 'likes'],
@@ -38,8 +37,7 @@ test('the event log shows only the service and key being viewed, plus link event
 
 test('the event log filters by key when one service stores several keys', () => {
   const run = runOf(TRAINS.runs['cut-ap']!);
-  const simulation = createSimulation(run);
-  simulation.runUntil(29 * SECOND);
+  const simulation = simulated(run, 29 * SECOND);
   const visibleKeys = (key: string): readonly string[] =>
     simulation.chronicle
       .flatMap(logFocusFilter({ ...simulation.scenario, shown: { service: 'boards', key } }))

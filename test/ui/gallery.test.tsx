@@ -1,66 +1,59 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { en as says } from '../../src/i18n/gallery/en.ts';
 import { loadText } from '../../src/engine/internal.ts';
-import { renderApp } from './render-app.tsx';
+import { renderApp, renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ms } from './runs.ts';
+import { click, find, get } from './user.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
-const SOON = { timeout: 60_000 };
 const trains = await loadText('trains', 'en');
-const button = (name: string) => screen.findByRole('button', { name }, SOON);
 const caption = (): string => document.querySelector('p.caption > span')?.textContent ?? '';
 
 async function opened(name: string): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  house.theatre.app.actions.openStage(name);
-  house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
+  const house = await renderStage(name);
   house.settle();
-  await screen.findByRole('region', { name: says.tries }, SOON);
+  await screen.findByRole('region', { name: says.tries });
   return house;
 }
 
 async function openPanel(house: RenderedApp): Promise<HTMLElement> {
   const { name } = await loadText(house.state().scenario.name, 'en');
-  fireEvent.click(await button(says.ofSystem({ name: name! })));
-  return screen.findByRole('dialog', { name: name! }, SOON);
+  fireEvent.click(await find.button(says.ofSystem({ name: name! })));
+  return find.dialog(name!);
 }
 
 /** Plays the scripted demo that has just been started, up to its closing text. */
 async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const [title, see] = [text[`try.${id}`]!, text[`try.${id}.see`]!];
-  house.theatre.app.actions.setSpeed(1);
+  house.actions.setSpeed(1);
   house.settle();
   expect(screen.queryByRole('dialog')).toBeNull();
   if (house.state().replaying !== null) await waitFor(() => expect(caption()).toBe(title));
   house.until(({ playing }) => playing);
   await waitFor(() => expect(caption()).toBe(says.shown({ title, see })));
   await meanwhile?.();
-  house.until(({ playing }) => !playing);
-  house.settle();
-  await screen.findByRole('button', { name: /^Next: / }, SOON);
+  house.settleAfter(({ playing }) => !playing);
+  await find.button(/^Next: /);
   return house.state();
 }
 
 async function show(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const name = says.showThis({ title: text[`try.${id}`]! });
-  fireEvent.click(within(await openPanel(house)).getByRole('button', { name }));
+  click(name, await openPanel(house));
   return watch(house, id, meanwhile);
 }
 
 /** Waits until the panel's summary of the run matches `text`. */
 async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   const panel = await openPanel(house);
-  await waitFor(() => {
-    house.settle();
+  await house.eventually(() => {
     const heading = within(panel).getByRole('heading', { name: says.soFar });
     expect(heading.nextElementSibling!.textContent).toMatch(text);
-  }, SOON);
+  });
   return panel;
 }
 
@@ -69,30 +62,28 @@ it('opens the gallery by keyboard and loads the chosen case study', async () => 
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
   await user.keyboard('{Enter}');
-  const gallery = await screen.findByRole('dialog', { name: says.title }, SOON);
-  within(gallery)
-    .getByRole('button', { name: new RegExp(trains['name']!) })
-    .focus();
+  const gallery = await find.dialog(says.title);
+  get.button(new RegExp(trains['name']!), gallery).focus();
   await user.keyboard('{Enter}');
-  house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
+  house.untilScenario('trains');
   expect(house.state().run).toMatchObject({ scenario: 'trains', interventions: [] });
   expect(house.state().panel).toBeNull();
-  expect(await button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
+  expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
 it('offers one demo at a time, each ending with a link to the next', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
-    await userEvent.click(await button(says.nextTry));
-    await button(says.showThis({ title: trains[`try.${id}`]! }));
+    await userEvent.click(await find.button(says.nextTry));
+    await find.button(says.showThis({ title: trains[`try.${id}`]! }));
   }
   expect(house.state().run.interventions).toEqual([]);
-  await userEvent.click(await button(says.showThis({ title: trains['try.say-how-old']! })));
+  await userEvent.click(await find.button(says.showThis({ title: trains['try.say-how-old']! })));
   await watch(house, 'say-how-old');
-  await userEvent.click(await button(`Next: ${trains['try.control']}`));
+  await userEvent.click(await find.button(`Next: ${trains['try.control']}`));
   await watch(house, 'control');
-  await button(says.showThis({ title: trains['try.control']! }));
-  await userEvent.click(await button(`Next: ${says.all}`));
+  await find.button(says.showThis({ title: trains['try.control']! }));
+  await userEvent.click(await find.button(`Next: ${says.all}`));
   expect(house.state().panel).toBe('systems');
 });
 
@@ -100,7 +91,7 @@ it('the “wait” demo counts unanswered reads', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
-  await screen.findByRole('slider', {}, SOON);
+  await screen.findByRole('slider');
   const { slice, run, notice } = await show(house, 'wait');
   // The demo's seek must not show the "viewing the past" notice, which would cover the map.
   expect(notice).toBeNull();
@@ -108,16 +99,13 @@ it('the “wait” demo counts unanswered reads', async () => {
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
   expect(caption()).toMatch(/^The minority side was unavailable: [1-9]\d* reads? /);
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
-  const { actions } = house.theatre.app;
-  actions.undo();
-  house.until(({ mode, replaying }) => mode === 'ap' && replaying === null);
-  house.settle();
+  house.actions.undo();
+  house.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
   expect(house.state().notice).toMatchObject({ parameters: { kind: 'shown' } });
-  actions.undo();
-  house.until(({ run: now }) => now.interventions.length === 0);
-  house.settle();
+  house.actions.undo();
+  house.settleAfter(({ run: now }) => now.interventions.length === 0);
   expect(house.state()).toMatchObject({ run: before, slice: { cuts: {} } });
-  actions.redo();
+  house.actions.redo();
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
@@ -135,15 +123,12 @@ it('a case study’s commonly heard claims are shown next to the run’s measure
 it('undo reverts an intervention made after a demo before reverting the demo', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
-  const { actions } = house.theatre.app;
-  actions.repairAll();
-  house.until(({ run: now }) => now.interventions.length === 3);
-  house.settle();
-  actions.undo();
-  house.until(({ run: now }) => now.interventions.length === 2);
-  house.settle();
+  house.actions.repairAll();
+  house.settleAfter(({ run: now }) => now.interventions.length === 3);
+  house.actions.undo();
+  house.settleAfter(({ run: now }) => now.interventions.length === 2);
   expect(house.state().run.interventions).toEqual(run.interventions);
-  actions.undo();
+  house.actions.undo();
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
@@ -164,7 +149,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
-  act(() => house.theatre.app.actions.play(true));
+  act(() => house.actions.play(true));
   expect(caption()).toMatch(/ A replica refuses once its data may be too stale\.$/);
   // After the "guess" demo resets the mode, replies carry no age.
   const { slice: guessed } = await show(house, 'guess');
@@ -186,7 +171,7 @@ it('the “control” demo serves reads while all writes fail', async () => {
   expect(announced.length).toBeGreaterThan(0);
   expect(announced.filter(({ outcome }) => outcome === 'ok')).toEqual([]);
   expect(caption()).toMatch(/^The control room tried [1-9]\d* writes?; none got through\./);
-  house.theatre.app.actions.repairAll();
+  house.actions.repairAll();
   house.until(({ run: now }) => now !== run);
   expect(caption()).not.toMatch(/^The control room/);
   await soFar(house, /^The minority side was unavailable/);
@@ -197,7 +182,7 @@ it('a demo’s caption shows an outcome only after the reply has arrived', async
   const refused = trains['try.wait.1'];
   const byHand = () => house.state().slice.operations.find((one) => one.byHand);
   await show(house, 'wait', async () => {
-    const { lookAt, setSpeed } = house.theatre.app.actions;
+    const { lookAt, setSpeed } = house.actions;
     const before = caption();
     // Automatic speed slows down while a user's request is in flight.
     setSpeed('auto');
@@ -224,14 +209,14 @@ it('the seats demo sells the same seats to three buyers', async () => {
 it('a phone’s button offers the payee that the demo has just paid', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
-  await button('Divya: Pay Meera ₹300');
+  await find.button('Divya: Pay Meera ₹300');
 });
 
 it('a track shows how far the dot is behind, its jump back, and no dot after a refusal', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
-    (await screen.findAllByRole('region', { name: 'Close-up of the route' }, SOON))[0]!;
-  const phone = () => screen.getByRole('region', { name: /^Asha/ });
+    (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;
+  const phone = () => get.region(/^Asha/);
   await show(house, 'clock');
   const [, back, behind, age] = /back (\d+)\sm(\d+)\sm behind.*: (\d+)\ss old/
     .exec((await closeUp()).textContent)!

@@ -1,12 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import {
-  SYSTEMS,
-  createSimulation,
-  modelReportOfRun,
-  scenesOf,
-  walkLesson,
-} from '../../src/engine/index.ts';
-import type { Happening, Micros, RaftInspection, Run, Simulation } from '../../src/engine/index.ts';
+import { SYSTEMS, modelReportOfRun, scenesOf, walkLesson } from '../../src/engine/index.ts';
+import type { Happening, RaftInspection, Simulation } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { enabledBugs } from '../../src/store/run/fault-status.ts';
 import { secondsToMicros } from '../../src/store/run/small-runs.ts';
@@ -18,6 +12,7 @@ import { GLOSSARY_TERMS } from '../../src/i18n/glossary/terms.ts';
 import type { Term } from '../../src/i18n/glossary/terms.ts';
 import { examinerHere } from '../lesson/examiner.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
+import { simulated } from './runs.ts';
 
 /**
  * Opens the entry's example in the app. A gallery demo is played to its end, because it injects its interventions
@@ -38,20 +33,14 @@ function open(term: Term) {
   return { state: theatre.state(), progress: player.store.getState() };
 }
 
-function simulate(run: Run, until: Micros): Simulation {
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
-  return simulation;
-}
-
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
-  const at = (time: number): Simulation => simulate(state.run, secondsToMicros(time));
+  const at = (time: number): Simulation => simulated(state.run, secondsToMicros(time));
   /** Simulates to the end of the lesson step that is `steps` after the opened one. */
   const later = (steps: number): Simulation => {
     const { run, until } = scenesOf(lesson!)[step + steps]!;
-    return simulate(run, until);
+    return simulated(run, until);
   };
-  const now = (): Simulation => simulate(state.run, state.playhead);
+  const now = (): Simulation => simulated(state.run, state.playhead);
   return { state, at, later, now, lesson };
 }
 
@@ -149,7 +138,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   latency: ({ at, state }) => {
     const { p50, p99 } = at(10).measures().latency.write;
     expect(p99).toBeGreaterThan(p50!);
-    const ap = simulate({ ...state.run, mode: 'ap' }, secondsToMicros(10));
+    const ap = simulated({ ...state.run, mode: 'ap' }, secondsToMicros(10));
     expect(ap.measures().latency.write.p99).toBeLessThan(p50!);
   },
   models: ({ now }) => {
@@ -257,13 +246,13 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   branch: ({ state, now }) => {
     expect(outcomes(now())).toEqual(['asha ok']);
     const other = state.branches.at(-1)!;
-    expect(outcomes(simulate(other.run, other.shownUntil))).toEqual(['asha failed']);
+    expect(outcomes(simulated(other.run, other.shownUntil))).toEqual(['asha failed']);
   },
   bug: ({ state, at }) => {
     expect(enabledBugs(state.scenario)).toHaveLength(1);
     expect(at(4).measures().verdict).toBe('violated');
     const settings = state.run.settings.filter(({ path }) => !path.endsWith('.bug'));
-    expect(simulate({ ...state.run, settings }, secondsToMicros(4)).measures().verdict).toBe('ok');
+    expect(simulated({ ...state.run, settings }, secondsToMicros(4)).measures().verdict).toBe('ok');
   },
 };
 

@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS, mumbai } from '../../src/engine/index.ts';
@@ -12,8 +12,7 @@ import { loadGlossary, loadLearn } from '../../src/i18n/catalogues.ts';
 import { examinerHere } from '../lesson/examiner.ts';
 import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
-
-const SOON = { timeout: 20_000 };
+import { change, find, get, textsOf } from './user.ts';
 
 async function openPage(language: Language = 'en') {
   const house = await renderApp({
@@ -35,17 +34,17 @@ async function openPage(language: Language = 'en') {
 
 const linksIn = (root: ParentNode): string[] =>
   [...root.querySelectorAll<HTMLElement>('a[data-term][href]')].map((it) => it.dataset['term']!);
-const listed = (): string[] => screen.queryAllByRole('term').map((it) => it.textContent);
-const entry = (name: RegExp) => screen.findByRole('dialog', { name }, SOON);
+const listed = (): string[] => textsOf(screen.queryAllByRole('term'));
+const entry = (name: RegExp) => find.dialog(name);
 
 describe('the glossary panel', () => {
   it('opens from Learn and filters by name, alternative spelling and definition', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.openPanel('learn'));
-    await run(() => screen.getByRole('button', { name: /^Glossary/ }).click());
+    await run(() => get.button(/^Glossary/).click());
     expect(listed()).toHaveLength(GLOSSARY_TERMS.length);
     const filter = (value: string): string[] => {
-      fireEvent.change(screen.getByRole('searchbox', { name: says.filter }), { target: { value } });
+      change(screen.getByRole('searchbox', { name: says.filter }), value);
       return listed();
     };
     expect(filter(' ANTI entropy')).toEqual(['Anti-entropy']);
@@ -125,7 +124,7 @@ describe('a glossary term in the UI', () => {
     link.focus();
     await userEvent.keyboard('{Enter}');
     const [name] = ENTRIES[link.dataset['term'] as keyof typeof ENTRIES];
-    const dialog = await screen.findByRole('dialog', { name: (it) => it.startsWith(name) }, SOON);
+    const dialog = await screen.findByRole('dialog', { name: (it) => it.startsWith(name) });
     expect(dialog).toContainElement(document.activeElement as HTMLElement);
     await userEvent.keyboard('{Escape}');
     expect(dialog).not.toBeInTheDocument();
@@ -146,7 +145,7 @@ describe('a glossary term in the UI', () => {
     expect(linksIn(dialog)).toEqual(['replica', 'cap']);
     await userEvent.click(within(dialog).getByRole('link', { name: 'CAP' }));
     await entry(/^CAP theorem/);
-    await userEvent.click(within(dialog).getByRole('button', { name: house.words.buttons.close }));
+    await userEvent.click(get.button(house.words.buttons.close, dialog));
     house.until((state) => state.playhead > playhead);
   });
 

@@ -1,5 +1,5 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { BUGS, builtIn } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/share/link.ts';
@@ -8,20 +8,16 @@ import { bugSearchOf } from '../../src/store/jobs/bug-search.ts';
 import { searchForBug } from '../../src/worker/batch/bug-search.ts';
 import type { FromTrial } from '../../src/worker/batch/messages.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { renderApp, openMenu } from './render-app.tsx';
+import { openFromMenu, renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { click, find } from './user.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
-const SOON = { timeout: 60_000 };
 const CHARGED_TWICE = says.list['no-dedupe'].name;
 const OLDER_WINS = says.list['lww-keeps-older'].name;
 
-async function openBugsPanel(house: RenderedApp): Promise<HTMLElement> {
-  house.settle();
-  openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^Injected bugs/ }));
-  return screen.findByRole('dialog', { name: says.title }, SOON);
+async function renderBugsPanel() {
+  const house = await renderFreePlay();
+  return { house, panel: await openFromMenu(house, /^Injected bugs/, says.title) };
 }
 const bugRadio = (panel: HTMLElement, name: string): HTMLElement =>
   within(panel).getByRole('radio', { name: new RegExp(`^${name}`), hidden: true });
@@ -30,8 +26,7 @@ const findBanner = (): HTMLElement | null =>
 const settings = (house: RenderedApp) => house.state().run.settings;
 
 it('lists every applicable bug with a description, the current protocol’s bugs first', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openBugsPanel(house);
+  const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // Datatype-specific bugs do not apply: this scenario has no lists or text.
   const possible = BUGS.filter(
@@ -49,12 +44,11 @@ it('lists every applicable bug with a description, the current protocol’s bugs
 });
 
 it('an injected bug shows a banner from which it can be removed', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openBugsPanel(house);
+  const { house, panel } = await renderBugsPanel();
   expect(findBanner()).toBeNull();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
-  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  const banner = await screen.findByRole('complementary', { name: says.frame });
   expect(banner).toHaveTextContent(says.on({ bugs: [CHARGED_TWICE] }));
   expect(bugRadio(panel, CHARGED_TWICE)).toBeChecked();
   house.settle();
@@ -62,38 +56,35 @@ it('an injected bug shows a banner from which it can be removed', async () => {
   const link = decodeLink(house.theatre.address.fragment);
   const path = 'services.main.raft.bug';
   expect(link.ok && link.value.run.settings).toEqual([{ path, value: 'no-dedupe' }]);
-  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
+  click(says.putRight, banner);
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   expect(findBanner()).toBeNull();
   expect(screen.getByText(says.isRight)).toBeInTheDocument();
   expect(settings(house)).toEqual([]);
   house.settle();
-  act(() => house.theatre.app.actions.undo());
+  act(() => house.actions.undo());
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
   expect(screen.getByText(/Undone: the bug’s removal/)).toBeVisible();
   house.settle();
-  act(() => house.theatre.app.actions.undo());
+  act(() => house.actions.undo());
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   expect(screen.getByText(/Undone: the injected bug/)).toBeVisible();
   expect(findBanner()).toBeNull();
 });
 
 it('injecting another protocol’s bug switches to that protocol’s mode', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openBugsPanel(house);
+  const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, OLDER_WINS));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  await screen.findByRole('complementary', { name: says.frame }, SOON);
+  await screen.findByRole('complementary', { name: says.frame });
   // A Dynamo bug does not affect Raft.
-  act(() => house.theatre.app.actions.setMode('cp'));
-  house.until(({ mode, rewinding }) => mode === 'cp' && !rewinding);
-  house.settle();
+  act(() => house.actions.setMode('cp'));
+  house.settleAfter(({ mode, rewinding }) => mode === 'cp' && !rewinding);
   expect(findBanner()).toBeNull();
 });
 
 it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims linearizability', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openBugsPanel(house);
+  const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   expect(house.state().scenario.services['main']).toMatchObject({
@@ -101,12 +92,12 @@ it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims line
     write: 'SERIAL',
     dynamo: { bug: 'ballot-used-twice' },
   });
-  act(() => house.theatre.app.actions.openPanel(null));
-  await screen.findByText(/quorums overlap/, {}, SOON);
+  act(() => house.actions.openPanel(null));
+  await screen.findByText(/quorums overlap/);
   expect(screen.queryByText('Paxos: linearizable')).toBeNull();
-  fireEvent.click(await screen.findByRole('button', { name: says.putRight }, SOON));
+  fireEvent.click(await find.button(says.putRight));
   house.until(({ scenario }) => scenario.services['main']?.dynamo?.bug === undefined);
-  await screen.findByText('Paxos: linearizable', {}, SOON);
+  await screen.findByText('Paxos: linearizable');
 });
 
 it('the banner reports and removes a bug in a compared run', async () => {
@@ -117,13 +108,11 @@ it('the banner reports and removes a bug in a compared run', async () => {
   const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
   const broken: Run = { ...run, mode: 'ap', settings: [bug] };
   act(() => actions.compare([{ run: broken, parked: [] }]));
-  house.until(({ comparedRuns }) => comparedRuns.length === 1);
-  house.settle();
-  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  house.settleAfter(({ comparedRuns }) => comparedRuns.length === 1);
+  const banner = await screen.findByRole('complementary', { name: says.frame });
   expect(banner).toHaveTextContent(OLDER_WINS);
-  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
-  house.until(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
-  house.settle();
+  click(says.putRight, banner);
+  house.settleAfter(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
   expect(findBanner()).toBeNull();
   expect(store.getState().run.settings).toEqual([]);
 });
@@ -132,23 +121,21 @@ it('the banner removes a bug that is set in an opened scenario file', async () =
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
-  act(() => house.theatre.app.actions.openFile(JSON.stringify(mumbai)));
+  act(() => house.actions.openFile(JSON.stringify(mumbai)));
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug !== undefined);
-  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  const banner = await screen.findByRole('complementary', { name: says.frame });
   house.settle();
-  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
+  click(says.putRight, banner);
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
 });
 
 it('starting the guided intro clears injected bugs', async () => {
-  const house = await renderApp({ free: true });
-  const panel = await openBugsPanel(house);
+  const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
-  house.settle();
+  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
   for (const begin of ['startOpening', 'learnOpening'] as const) {
-    act(() => house.theatre.app.actions[begin]());
+    act(() => house.actions[begin]());
     house.until(
       ({ openingStep, scenario }) => openingStep !== null && !scenario.services['main']?.raft?.bug,
     );
@@ -168,12 +155,12 @@ it('the bug search opens a failing random run and pauses at its violation', asyn
     for (const message of heard) queueMicrotask(() => hear(message));
     return () => void closed++;
   });
-  const panel = await openBugsPanel(house);
+  house.settle();
+  const panel = await openFromMenu(house, /^Injected bugs/, says.title);
   const name = says.list['truncate-always'].name;
   fireEvent.click(bugRadio(panel, name));
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
-  house.settle();
-  fireEvent.click(within(panel).getByRole('button', { name: says.hunt.show }));
+  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
+  click(says.hunt.show, panel);
   await act(async () => {
     await Promise.resolve();
   });
@@ -198,7 +185,7 @@ it('the bug search opens a failing random run and pauses at its violation', asyn
   expect(Number(entry)).toBeGreaterThan(0);
   const whole = { ...run, scenario: house.state().scenario };
   expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();
-  fireEvent.click(screen.getByRole('button', { name: says.putRight }));
+  click(says.putRight);
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   const sound = { ...house.state().run, scenario: house.state().scenario };
   expect(firstViolatedProperty(sound)).toBeNull();

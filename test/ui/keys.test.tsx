@@ -1,17 +1,15 @@
 /** A key goes to the focused control if it was focused by keyboard, otherwise to the page's shortcuts. */
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { describe, expect, it, vi } from 'vitest';
-import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { describe, expect, it } from 'vitest';
+import { renderApp, renderFreePlay } from './render-app.tsx';
+import { get } from './user.ts';
 
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
 describe('after a button is clicked with a pointer', () => {
   it('Space toggles playback instead of repeating the payment', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));
     house.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
@@ -22,11 +20,10 @@ describe('after a button is clicked with a pointer', () => {
   });
 
   it('Space does not reopen the panel that was just closed', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Share'));
-    expect(screen.getByRole('dialog', { name: 'Share this moment' })).toBeVisible();
+    expect(get.dialog('Share this moment')).toBeVisible();
     await user.click(button('Close'));
     house.settle();
     // Focus returns to the opener so that screen readers keep their place.
@@ -43,8 +40,7 @@ describe('after a button is clicked with a pointer', () => {
     await user.click(button('Cut it for me'));
     house.until(({ asked }) => asked === 'pay');
     await user.click(button('Undo'));
-    house.until(({ asked }) => asked === 'cut');
-    house.settle();
+    house.settleAfter(({ asked }) => asked === 'cut');
     await user.keyboard('{Enter}');
     house.until(({ openingStep }) => openingStep === 'parted');
     await user.click(button('English'));
@@ -62,8 +58,7 @@ describe('after a button is clicked with a pointer', () => {
 });
 
 it('Space activates a control focused by keyboard instead of toggling playback', async () => {
-  const house = await renderApp({ free: true });
-  house.settle();
+  const house = await renderFreePlay();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));
   house.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');

@@ -1,5 +1,5 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { act, fireEvent, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
 import { EXPERIMENTS, customExperiment } from '../../src/engine/index.ts';
 import { laboratoryOf } from '../../src/store/jobs/laboratory.ts';
 import { printedText, subjectText } from '../../src/ui/panels/laboratory/texts.ts';
@@ -10,8 +10,7 @@ import { loadLaboratory } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { change, get, textsByRole } from './user.ts';
 
 /** Runs experiments in-process. `next` delivers one worker message at a time. */
 function openBench(house: RenderedApp) {
@@ -77,16 +76,13 @@ it('formats published figures as the papers print them', () => {
 it('runs the opened experiment to completion and shows its results next to the published ones', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
-  act(() => house.theatre.app.actions.openPanel('laboratory'));
-  await screen.findByRole('dialog', { name: says.title }, { timeout: 60_000 });
+  await house.openPanel('laboratory', says.title);
   expect(bench.asked).toEqual([]);
   const { title } = says.experiments['levels']!;
   open(title);
   expect(bench.asked).toEqual([{ kind: 'measure', experiment: 'levels' }]);
   const cells = (level: string): (string | null)[] =>
-    within(screen.getByRole('row', { name: new RegExp(`^${level} `) }))
-      .getAllByRole('cell')
-      .map(({ textContent }) => textContent);
+    textsByRole('cell', get.row(new RegExp(`^${level} `)));
   expect(cells('EACH_QUORUM')).toEqual(['refused', '–']);
   bench.next();
   expect(screen.getByText('1 of 20 runs')).toBeVisible();
@@ -96,24 +92,23 @@ it('runs the opened experiment to completion and shows its results next to the p
   while (bench.left() > 0) bench.next();
   expect(screen.getByText('20 of 20 runs')).toBeVisible();
   expect(bench.closed()).toBe(1);
-  expect(screen.getByRole('button', { name: says.again })).toBeVisible();
+  expect(get.button(says.again)).toBeVisible();
 });
 
 it('measures a quorum system with the user’s chosen N and W', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
-  act(() => house.theatre.app.actions.openPanel('laboratory'));
-  await screen.findByRole('dialog', { name: says.title }, { timeout: 60_000 });
+  await house.openPanel('laboratory', says.title);
   open(says.own.title);
   const choose = (label: string, value: string): void => {
-    fireEvent.change(screen.getByLabelText(label), { target: { value } });
+    change(screen.getByLabelText(label), value);
   };
   choose(says.own.write, '3');
   choose(says.own.copies, '2');
   const system = { copies: 2, read: 1, write: 2, disks: 'disk' } as const;
   expect(bench.asked.at(-1)).toEqual({ kind: 'measure', experiment: system });
   expect(bench.closed()).toBe(2);
-  act(() => house.theatre.app.actions.openPanel(null));
+  act(() => house.actions.openPanel(null));
   expect(bench.closed()).toBe(3);
   expect(laboratoryOf(house.theatre.app).store.getState().now).toBeNull();
 });

@@ -5,9 +5,8 @@ import { Finished } from '../../src/store/lesson/finished.ts';
 import { CLOSED } from '../../src/store/lesson/progress.ts';
 import { BEGINNER_PATH, builtInLesson } from '../../src/store/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
+import { click, find } from './user.ts';
 
-const SOON = { timeout: 60_000 };
-const click = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
 
 function forbidden(): never {
@@ -23,7 +22,7 @@ describe('the beginner’s sequence of lessons', () => {
     await start(second);
     await start(third, lastStepOf(third), 20);
     act(() => app.actions.openPanel('learn'));
-    fireEvent.click(await screen.findByText('All lessons', {}, SOON));
+    fireEvent.click(await screen.findByText('All lessons'));
     const ticked = screen.getAllByRole('button', { name: /^Finished/ });
     expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
     const afterReload = new Finished(app.storage);
@@ -46,7 +45,7 @@ describe('the beginner’s sequence of lessons', () => {
     const { house, settle, start } = await renderLessonApp();
     await start(third, lastStepOf(third));
     click('Recap');
-    const recap = within(await screen.findByRole('dialog', { name: 'Recap' }, SOON));
+    const recap = within(await find.dialog('Recap'));
     fireEvent.click(recap.getByRole('button', { name }));
     await settle();
     expect(house.state()).toMatchObject(then);

@@ -1,16 +1,15 @@
-import { fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
-
-vi.setConfig({ testTimeout: 180_000 });
+import { click, textsOf } from './user.ts';
 
 describe('a lesson figure', () => {
   const reveal = async (id: string, step: number) => {
     const { start, skip, settle } = await renderLessonApp();
     await start(builtInLesson(id)!, step);
     expect(screen.queryByRole('figure')).toBeNull();
-    fireEvent.click(screen.getByRole('button', { name: 'Just show me' }));
+    click('Just show me');
     skip();
     await settle();
     return screen.getByRole('figure');
@@ -18,7 +17,7 @@ describe('a lesson figure', () => {
 
   it('appears only after the answer to the prediction question is revealed', async () => {
     const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
-    expect(rows.map(({ textContent }) => textContent)).toEqual([
+    expect(textsOf(rows)).toEqual([
       'Asha reads ₹600',
       'Ravi reads ₹600',
       'Asha writes ₹200',

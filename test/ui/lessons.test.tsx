@@ -1,5 +1,5 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../src/share/link.ts';
 import { loadLessonDraft } from '../../src/store/lesson/draft-storage.ts';
@@ -14,13 +14,9 @@ import { EXAMPLE, lessonOf } from '../lesson/example.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
 import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
-
-vi.setConfig({ testTimeout: 180_000 });
+import { change, click, find, get } from './user.ts';
 
 const PROVE = Boolean(process.env['PROVE']);
-const SOON = { timeout: 60_000 };
-const button = (name: string | RegExp) => screen.getByRole('button', { name });
-const click = (name: string | RegExp) => fireEvent.click(button(name));
 const said = () => document.querySelector('.lesson-said')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
 
@@ -53,10 +49,8 @@ describe('stepping through a lesson and choosing every answer option', () => {
         hear();
         for (const [index, option] of (bet?.options ?? []).entries()) {
           if (index > 0) await start(lesson, step);
-          const group = screen.getByRole('group', { name: words[bet!.ask!]! });
-          fireEvent.click(
-            within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }),
-          );
+          const group = get.group(words[bet!.ask!]!);
+          click(`${index + 1} ${words[option.say!]}`, group);
           fireEvent.click(lessonMainButton());
           skip();
           const [right] = now().marks[step]!.right;
@@ -85,7 +79,7 @@ describe('a lesson’s prediction question', () => {
     expect(house.state().playhead).toBe(ms(1000));
     expect(lessonMainButton()).toHaveTextContent('Just show me');
     press('1');
-    expect(button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
+    expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
     expect(house.state().run.interventions).toHaveLength(3);
     press('Enter');
     house.until(() => now().phase === 'over');
@@ -105,7 +99,7 @@ describe('a lesson’s prediction question', () => {
     house.settle();
     expect(house.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
-    await screen.findByRole('button', { name: 'More' }, SOON);
+    await find.button('More');
     expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
   });
 });
@@ -182,10 +176,10 @@ describe('a lesson exercise', () => {
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
     click('Try all 25');
-    const panel = await screen.findByRole('dialog', { name: 'All settings' }, SOON);
+    const panel = await find.dialog('All settings');
     await settle();
     expect(panel).toHaveTextContent('25 settings tried, none reaches the goal.');
-    fireEvent.click(within(panel).getByRole('button', { name: /^W\s4 R\s1/ }));
+    click(/^W\s4 R\s1/, panel);
     await settle();
     expect(house.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
     expect(lessonMainButton()).toHaveTextContent('Next');
@@ -194,10 +188,7 @@ describe('a lesson exercise', () => {
   it('in the “beat the theorem” lesson shows which property each pair of replies loses', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
-    const answer = (who: string, name: string) =>
-      fireEvent.click(
-        within(screen.getByRole('group', { name: who })).getByRole('button', { name }),
-      );
+    const answer = (who: string, name: string) => click(name, get.group(who));
     const lost = ['Paid', 'Refuses'].flatMap((first) =>
       ['₹500', '₹100', 'Refuses'].map((second) => {
         answer('Mumbai tells Asha', first);
@@ -221,12 +212,11 @@ describe('a lesson exercise', () => {
     click('Paid');
     click('₹100');
     const outcome = () => {
-      house.until(({ playhead, stopAt }) => playhead === stopAt);
-      house.settle();
+      house.settleAfter(({ playhead, stopAt }) => playhead === stopAt);
       const { operations, verdict } = house.state().slice;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
-    expect(button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
+    expect(get.button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
     expect(outcome()).toEqual(['violated', 100]);
     click(/If Asha pays/);
     expect(outcome()).toEqual(['ok', 100, 100]);
@@ -235,7 +225,7 @@ describe('a lesson exercise', () => {
     cleanup();
     await renderLessonApp({ fragment });
     for (const name of ['Paid', '₹100', /If Asha pays/])
-      expect(button(name)).toHaveAttribute('aria-pressed', 'true');
+      expect(get.button(name)).toHaveAttribute('aria-pressed', 'true');
   });
 });
 
@@ -271,7 +261,7 @@ describe('a lesson link', () => {
       lesson: { of: 'later', step: 0, talk: 0 },
     });
     const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
-    await screen.findByText(/no lesson called “later”/, {}, SOON);
+    await screen.findByText(/no lesson called “later”/);
     fireEvent.click(lessonMainButton());
     expect(house.state().lesson).toBeNull();
   });
@@ -298,28 +288,26 @@ it('a lesson authored from a run can be shared by link and opened in another lan
   );
   await settle();
   act(() => app.actions.openPanel('maker'));
-  const write = (field: HTMLElement, value: string) =>
-    fireEvent.change(field, { target: { value } });
-  const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }, SOON));
-  write(screen.getByLabelText('Title'), '<b>South</b> {x}');
-  write(hers.getByLabelText('What you say here'), 'She has the money.');
+  const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }));
+  change(screen.getByLabelText('Title'), '<b>South</b> {x}');
+  change(hers.getByLabelText('What you say here'), 'She has the money.');
   fireEvent.click(hers.getByLabelText('Ask before this'));
   await settle();
   expect(hers.getByText('Failed: right in this run')).toBeVisible();
-  write(hers.getByLabelText(/reply to “Paid”/), 'Two of five cannot decide.');
+  change(hers.getByLabelText(/reply to “Paid”/), 'Two of five cannot decide.');
   fireEvent.click(screen.getByLabelText('Set a task'));
   await settle();
-  write(screen.getByLabelText('Must be'), '"ok"');
+  change(screen.getByLabelText('Must be'), '"ok"');
   await settle();
   expect(screen.getByRole('alert')).toHaveTextContent('once your own run reaches its goal');
-  write(screen.getByLabelText('Must be'), '"failed"');
+  change(screen.getByLabelText('Must be'), '"failed"');
   await settle();
-  const link = await screen.findByDisplayValue<HTMLInputElement>(/#1\./, {}, SOON);
+  const link = await screen.findByDisplayValue<HTMLInputElement>(/#1\./);
   const fragment = link.value.split('#')[1]!;
   click('Try it');
   await settle();
   click('Leave lesson');
-  expect(await screen.findByLabelText('Title', {}, SOON)).toHaveValue('<b>South</b> {x}');
+  expect(await screen.findByLabelText('Title')).toHaveValue('<b>South</b> {x}');
   expect(house.state().run.interventions).toEqual(interventions);
   const { run } = house.state();
   expect(loadLessonDraft(app.storage, run)).toEqual(lessonDraftOf(app, run).getState());
@@ -327,7 +315,7 @@ it('a lesson authored from a run can be shared by link and opened in another lan
   cleanup();
 
   const pupil = await renderLessonApp({ fragment, language: 'hi' });
-  expect(button(/^<b>South<\/b> \{x\}/)).toBeVisible();
+  expect(get.button(/^<b>South<\/b> \{x\}/)).toBeVisible();
   click('काटिए: साउथ मुंबई');
   pupil.skip();
   click('आगे');
@@ -341,7 +329,7 @@ it('a lesson authored from a run can be shared by link and opened in another lan
 it('the lesson editor adds and removes interventions', async () => {
   const { house, app, settle } = await renderLessonApp();
   act(() => app.actions.openPanel('maker'));
-  const add = within(await screen.findByRole('group', { name: 'Add an action' }, SOON));
+  const add = within(await screen.findByRole('group', { name: 'Add an action' }));
   for (const name of [
     'Cut off: South Mumbai',
     'Asha: pay ₹400',
@@ -353,28 +341,26 @@ it('the lesson editor adds and removes interventions', async () => {
   }
   expect(add.getByRole('button', { name: 'Cut off: South Mumbai' })).toBeDisabled();
   expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
-  const hers = within(screen.getByRole('region', { name: '2. Asha: pay ₹400' }));
+  const hers = within(get.region('2. Asha: pay ₹400'));
   fireEvent.click(hers.getByLabelText('Ask before this'));
   await settle();
   expect(hers.getByText('Failed: right in this run')).toBeVisible();
   fireEvent.click(screen.getByLabelText('Set a task'));
-  fireEvent.change(screen.getByRole('combobox', { name: 'Goal 1' }), {
-    target: { value: 'ravi.sees' },
-  });
+  change(screen.getByRole('combobox', { name: 'Goal 1' }), 'ravi.sees');
   await settle();
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
 it('PageDown steps through a whole classroom talk', async () => {
   const { house, now, settle } = await renderLessonApp();
-  act(() => house.theatre.app.actions.openPanel('hall'));
-  fireEvent.click(await screen.findByLabelText('10 min', {}, SOON));
+  act(() => house.actions.openPanel('hall'));
+  fireEvent.click(await screen.findByLabelText('10 min'));
   click('Start on the projector');
   await settle();
   await settle();
-  expect(
-    await screen.findByRole('dialog', { name: 'CAP: three terms first' }, SOON),
-  ).toHaveTextContent(/Consistency.*Linearizability.*Availability.*Partition tolerance/);
+  expect(await find.dialog('CAP: three terms first')).toHaveTextContent(
+    /Consistency.*Linearizability.*Availability.*Partition tolerance/,
+  );
   press('PageDown');
   await settle();
   const seen = new Set<string>();
@@ -384,7 +370,7 @@ it('PageDown steps through a whole classroom talk', async () => {
     await settle();
   }
   expect([...seen]).toEqual(stopsOf(10).map(({ lesson, step }) => `${lesson.id} ${step}`));
-  const card = await screen.findByRole('dialog', { name: 'C, A, P on one card' }, SOON);
+  const card = await find.dialog('C, A, P on one card');
   const linked = [...card.querySelectorAll('.learn-chose button')];
   const named = Object.keys((await loadLearn('en')).card.chose);
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
@@ -392,10 +378,10 @@ it('PageDown steps through a whole classroom talk', async () => {
 
 it('an interview question links to the case studies that show its answer', async () => {
   const { house, says } = await renderLessonApp();
-  act(() => house.theatre.app.actions.openPanel('interview'));
+  act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;
-  const part = within((await screen.findByText(question!, {}, SOON)).closest('details')!);
-  fireEvent.click(await part.findByText('Likes and lists', {}, SOON));
+  const part = within((await screen.findByText(question!)).closest('details')!);
+  fireEvent.click(await part.findByText('Likes and lists'));
   house.until(({ scenario }) => scenario.name === 'merging');
   expect(house.state().panel).toBeNull();
 });
@@ -406,9 +392,9 @@ it('an interview question hides its answer until requested', async () => {
     'system' in demo ? [] : [demo],
   ))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
-  act(() => house.theatre.app.actions.openPanel('interview'));
+  act(() => house.actions.openPanel('interview'));
   const [question, answer] = says.interview.questions.timeout;
-  const part = within((await screen.findByText(question!, {}, SOON)).closest('details')!);
+  const part = within((await screen.findByText(question!)).closest('details')!);
   fireEvent.click(part.getByText('Say it yourself'));
   expect(part.getByText(/Seconds left: 30/)).toBeInTheDocument();
   expect(part.queryByText(answer!)).toBeNull();

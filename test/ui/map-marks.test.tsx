@@ -1,6 +1,5 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { CLOSED, isBetSettled } from '../../src/store/lesson/progress.ts';
@@ -21,13 +20,14 @@ import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { createStore } from 'zustand/vanilla';
+import { find, get, press } from './user.ts';
+import { simulated } from './runs.ts';
 
 const CUT: Intervention = {
   kind: 'cut',
   at: 2e6,
   fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
 };
-const SOON = { timeout: 30_000 };
 const crowd = (size: number) => ({ path: 'crowd.size', value: size });
 
 /** A stub app frozen at time `until` of a run. */
@@ -42,8 +42,7 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
     interventions: [],
     ...more,
   };
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
+  const simulation = simulated(run, until);
   const slice = takeSlice(simulation, run);
   const state: State = {
     ...initial,
@@ -152,18 +151,14 @@ test('the map labels the leader with its current term', async () => {
     .find(({ role }) => role === 'leader')!;
   await show(at);
   expect(screen.getByText(`leader, term ${term}`)).toBeInTheDocument();
-  expect(
-    screen.getByRole('button', { name: new RegExp(`, leader, term ${term}$`) }),
-  ).toBeInTheDocument();
+  expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
 });
 
 test('the map shows background clients at their sites with the outcome of their last request', async () => {
   await show(appAt('cp', { settings: [crowd(12)], interventions: [CUT] }, 8e6));
-  const south = await screen.findByRole(
-    'img',
-    { name: /^3 clients at Worli\. Last requests: 0 answered/ },
-    SOON,
-  );
+  const south = await screen.findByRole('img', {
+    name: /^3 clients at Worli\. Last requests: 0 answered/,
+  });
   expect(south.querySelector('.map-clients-answered')).toBeNull();
   const north = screen.getByRole('img', {
     name: /^2 clients at Vashi\. Last requests: 2 answered/,
@@ -179,7 +174,7 @@ test('the map draws a host’s request queue and labels it with the measured len
   const at = appAt('ap', { settings }, 2e6);
   await show(at);
   const name = `Queue at Worli: ${at.simulation.queues[1]}`;
-  const queue = await screen.findByRole('img', { name }, SOON);
+  const queue = await screen.findByRole('img', { name });
   expect(queue.querySelectorAll('.map-queue-box')).toHaveLength(8);
 });
 
@@ -193,7 +188,7 @@ describe('an overload', () => {
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
     expect(rejections[0]!.count).toBeGreaterThan(50);
-    const tag = await screen.findByText(`${rejections[0]!.count} refused`, {}, SOON);
+    const tag = await screen.findByText(`${rejections[0]!.count} refused`);
     expect(tag.closest('.map-tag')).toHaveAttribute('data-tone', 'bad');
     expect(screen.getByText(`queue ${at.simulation.queues[0]}`)).toBeInTheDocument();
     const crosses = [...document.querySelectorAll('.map-clients')].map((one) =>
@@ -208,14 +203,14 @@ describe('an overload', () => {
     await show(at);
     const { waiting } = at.simulation.congestion;
     expect(waiting).toBeGreaterThan(100);
-    await screen.findByText(`${waiting} waiting`, {}, SOON);
+    await screen.findByText(`${waiting} waiting`);
     expect(room()).toHaveTextContent('lets in 25/s');
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
   test('adds up shards, and shows none as missing the others’ writes', async () => {
     await show(rush('split', 15e6));
-    await screen.findByText(/^60( − 1[25]){4} = /, {}, SOON);
+    await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();
   });
 });
@@ -282,15 +277,15 @@ test.each(LANGUAGE_CHOICES)(
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);
-    const button = screen.getByRole('button', { name: words.map.legend });
+    const button = get.button(words.map.legend);
     fireEvent.click(button);
-    const legend = await screen.findByRole('dialog', { name: words.map.legend }, SOON);
+    const legend = await find.dialog(words.map.legend);
     expect(legend).toHaveFocus();
     for (const text of Object.values(marks))
       expect(
         within(legend).getByText(text).querySelector('svg :is(path, rect, circle)'),
       ).not.toBeNull();
-    fireEvent.keyDown(legend, { key: 'Escape' });
+    press('Escape', legend);
     expect(screen.queryByRole('dialog')).toBeNull();
     expect(button).toHaveFocus();
   },

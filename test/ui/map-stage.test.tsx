@@ -1,6 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import { pointOnCable } from '../../src/render/cable-curve.ts';
 import type { Point } from '../../src/render/geometry.ts';
@@ -10,6 +10,9 @@ import { straightStroke } from '../../src/render/straight-stroke.ts';
 import { opened } from '../../src/ui/map/lazy-parts.tsx';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
 import type { MapStageProps } from '../../src/ui/map/map-stage.tsx';
+import { get, press, textsOf } from './user.ts';
+import { MODEL } from './map-model.ts';
+import { drag, line, pointer } from './map-pointer.ts';
 
 const NAMES = {
   'nariman-point': 'Nariman Point',
@@ -22,30 +25,18 @@ const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const SIZE = { width: 704, height: 660 };
 
 const modelWith = (states: Readonly<Record<string, CableModel['state']>> = {}): MapModel => ({
-  signs: Object.entries(NAMES).map(([host, name]) => ({
-    host,
-    name,
-    shortName: name,
-    value: '₹600',
-    lamp: 'running',
-    leader: host === 'bkc',
-    stale: false,
-    label: `${name} has 600 rupees`,
-    dimmed: false,
-  })),
-  cables: MUMBAI.cables.map(({ fibre }) => ({
-    fibre,
-    name: fibre,
-    state: states[fibre] ?? 'normal',
-    where: 500,
-    label: `Cable ${fibre}`,
-  })),
-  people: [
-    { client: 'asha', initial: 'A', shape: 'disc', label: 'Asha at Churchgate' },
-    { client: 'ravi', initial: 'R', shape: 'square', label: 'Ravi at Andheri' },
-  ],
-  chips: [],
-  counter: null,
+  ...MODEL,
+  signs: MODEL.signs.map((sign) => {
+    const name = NAMES[sign.host as keyof typeof NAMES];
+    return {
+      ...sign,
+      name,
+      shortName: name,
+      leader: sign.host === 'bkc',
+      label: `${name} has 600 rupees`,
+    };
+  }),
+  cables: MODEL.cables.map((cable) => ({ ...cable, state: states[cable.fibre] ?? 'normal' })),
 });
 const CUT = Object.fromEntries(ISLAND.map((fibre) => [fibre, 'cut' as const]));
 
@@ -57,49 +48,19 @@ const on = (fibre: string, where: number): Point => {
   return pointOnCable(cable, where);
 };
 
-beforeEach(() => {
-  // The test DOM has no pointer capture.
-  if (!('setPointerCapture' in Element.prototype)) {
-    Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
-  }
-});
-
 const show = (props: Partial<MapStageProps> = {}) =>
   render(<MapStage model={modelWith()} label="Map of Mumbai" initialSize={SIZE} {...props} />);
 
-const stage = (): HTMLElement => screen.getByRole('region', { name: 'Map of Mumbai' });
-
-const press = (type: 'Down' | 'Move' | 'Up', p: Point, more: object = {}): void => {
-  fireEvent[`pointer${type}`](stage(), {
-    clientX: p.x,
-    clientY: p.y,
-    button: 0,
-    pointerId: 1,
-    pointerType: 'mouse',
-    ...more,
-  });
-};
-
-const drag = (points: readonly Point[], more: object = {}): void => {
-  points.forEach((p, i) => press(i === 0 ? 'Down' : 'Move', p, more));
-};
-
-const between = (from: Point, to: Point): Point[] =>
-  Array.from({ length: 21 }, (_, i) => ({
-    x: from.x + ((to.x - from.x) * i) / 20,
-    y: from.y + ((to.y - from.y) * i) / 20,
-  }));
-
-const islandLine = islandStroke ? between(islandStroke.from, islandStroke.to) : [];
+const islandLine = islandStroke ? line(islandStroke.from, islandStroke.to) : [];
 
 test('replicas and links are labelled buttons, and clients are labelled images', () => {
   show();
 
   for (const name of Object.values(NAMES)) {
-    expect(screen.getByRole('button', { name: `${name} has 600 rupees` })).toBeInTheDocument();
+    expect(get.button(`${name} has 600 rupees`)).toBeInTheDocument();
   }
   for (const { fibre } of MUMBAI.cables) {
-    expect(screen.getByRole('button', { name: `Cable ${fibre}` })).toBeInTheDocument();
+    expect(get.button(`Cable ${fibre}`)).toBeInTheDocument();
   }
   expect(screen.getByRole('img', { name: 'Asha at Churchgate' })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: 'Ravi at Andheri' })).toBeInTheDocument();
@@ -121,7 +82,7 @@ test('dragging across three links previews the partition and then cuts exactly t
     ['bkc', 'andheri', 'vashi'],
   ]);
 
-  press('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
+  pointer('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
   const [fibres, where] = onStrokeEnd.mock.lastCall ?? [];
   expect(fibres.toSorted()).toEqual(ISLAND.toSorted());
@@ -140,7 +101,7 @@ test('a tooltip previews the sides of the partition during a drag', () => {
   expect(screen.getByText('2 copies')).toBeInTheDocument();
   expect(screen.getByText('3 copies')).toBeInTheDocument();
 
-  press('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
+  pointer('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
   expect(screen.queryByText('2 copies')).not.toBeInTheDocument();
 });
 
@@ -150,7 +111,7 @@ test('dragging back across the same links cancels the cut', () => {
   show({ onStrokeEnd, onStrokeCancel });
 
   drag([...islandLine, ...islandLine.toReversed().map(({ x, y }) => ({ x: x + 3, y: y - 3 }))]);
-  press('Up', islandLine[0] ?? { x: 0, y: 0 });
+  pointer('Up', islandLine[0] ?? { x: 0, y: 0 });
 
   expect(onStrokeEnd).not.toHaveBeenCalled();
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
@@ -162,15 +123,15 @@ test('Escape or a second finger cancels a cut gesture', () => {
   show({ onStrokeEnd, onStrokeCancel });
 
   drag(islandLine);
-  fireEvent.keyDown(document.body, { key: 'Escape' });
-  press('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
+  press('Escape');
+  pointer('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
 
   const touch = { pointerType: 'touch' };
   drag(islandLine, touch);
-  press('Down', { x: 300, y: 300 }, { ...touch, pointerId: 2 });
-  press('Up', { x: 300, y: 300 }, { ...touch, pointerId: 2 });
-  press('Up', islandLine.at(-1) ?? { x: 0, y: 0 }, touch);
+  pointer('Down', { x: 300, y: 300 }, { ...touch, pointerId: 2 });
+  pointer('Up', { x: 300, y: 300 }, { ...touch, pointerId: 2 });
+  pointer('Up', islandLine.at(-1) ?? { x: 0, y: 0 }, touch);
   expect(onStrokeCancel).toHaveBeenCalledTimes(2);
   expect(onStrokeEnd).not.toHaveBeenCalled();
 });
@@ -178,13 +139,13 @@ test('Escape or a second finger cancels a cut gesture', () => {
 test('a drag from the side edge is ignored for touch but starts a cut for the mouse', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart });
-  const line = between({ x: 20, y: 300 }, { x: 300, y: 330 });
+  const fromEdge = line({ x: 20, y: 300 }, { x: 300, y: 330 });
 
-  drag(line, { pointerType: 'touch' });
-  press('Up', { x: 300, y: 330 }, { pointerType: 'touch' });
+  drag(fromEdge, { pointerType: 'touch' });
+  pointer('Up', { x: 300, y: 330 }, { pointerType: 'touch' });
   expect(onStrokeStart).not.toHaveBeenCalled();
 
-  drag(line);
+  drag(fromEdge);
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
 });
 
@@ -202,7 +163,7 @@ test('a drag skips links that are already cut', () => {
   show({ model: modelWith({ harbour: 'cut' }), onStrokeEnd });
 
   drag(islandLine);
-  press('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
+  pointer('Up', islandLine.at(-1) ?? { x: 0, y: 0 });
 
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(['dadar-sion-rail', 'mahim-causeway']);
 });
@@ -212,12 +173,12 @@ test('a tap near a link selects it, and a tap on empty map does not', () => {
   show({ onCable });
   const { x, y } = on('harbour', 300);
 
-  press('Down', { x: x + 6, y: y + 6 });
-  press('Up', { x: x + 6, y: y + 6 });
+  pointer('Down', { x: x + 6, y: y + 6 });
+  pointer('Up', { x: x + 6, y: y + 6 });
   expect(onCable).toHaveBeenLastCalledWith('harbour');
 
-  press('Down', { x: 20, y: 640 });
-  press('Up', { x: 20, y: 640 });
+  pointer('Down', { x: 20, y: 640 });
+  pointer('Up', { x: 20, y: 640 });
   expect(onCable).toHaveBeenCalledTimes(1);
 });
 
@@ -227,14 +188,14 @@ test('Enter on a link offers its action, a second Enter runs it, and Escape dism
   await opened.load();
   show({ cableAction: (fibre) => ({ label: `Cut ${fibre}`, act }) });
 
-  screen.getByRole('button', { name: 'Cable airoli' }).focus();
+  get.button('Cable airoli').focus();
   await user.keyboard('{Enter}');
-  expect(screen.getByRole('button', { name: 'Cut airoli' })).toHaveFocus();
+  expect(get.button('Cut airoli')).toHaveFocus();
   await user.keyboard('{Enter}');
   expect(act).toHaveBeenCalledTimes(1);
   expect(screen.queryByRole('button', { name: 'Cut airoli' })).not.toBeInTheDocument();
 
-  screen.getByRole('button', { name: 'Cable harbour' }).focus();
+  get.button('Cable harbour').focus();
   await user.keyboard('{Enter}{Escape}');
   expect(screen.queryByRole('button', { name: 'Cut harbour' })).not.toBeInTheDocument();
   expect(act).toHaveBeenCalledTimes(1);
@@ -245,19 +206,15 @@ test('focusing a replica dims exactly the replicas that it cannot reach', () => 
   show({ model: modelWith(CUT), onHostFocus });
   const faded = (): string[] =>
     Object.entries(NAMES)
-      .filter(([, name]) =>
-        screen
-          .getByRole('button', { name: `${name} has 600 rupees` })
-          .classList.contains('map-dimmed'),
-      )
+      .filter(([, name]) => get.button(`${name} has 600 rupees`).classList.contains('map-dimmed'))
       .map(([host]) => host);
   expect(faded()).toEqual([]);
 
-  fireEvent.focus(screen.getByRole('button', { name: 'Worli has 600 rupees' }));
+  fireEvent.focus(get.button('Worli has 600 rupees'));
   expect(onHostFocus).toHaveBeenLastCalledWith('worli');
   expect(faded()).toEqual(['bkc', 'andheri', 'vashi']);
 
-  fireEvent.blur(screen.getByRole('button', { name: 'Worli has 600 rupees' }));
+  fireEvent.blur(get.button('Worli has 600 rupees'));
   expect(faded()).toEqual([]);
 });
 
@@ -311,5 +268,5 @@ test('a changed value animates only the digits that differ', () => {
   rerender(<MapStage model={{ ...model, signs: paid }} label="Map of Mumbai" initialSize={SIZE} />);
 
   const flips = [...container.querySelectorAll('.map-flip')];
-  expect(flips.map((flip) => flip.textContent)).toEqual(['65']);
+  expect(textsOf(flips)).toEqual(['65']);
 });

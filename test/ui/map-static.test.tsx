@@ -1,36 +1,8 @@
 // @vitest-environment node
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import type { MapModel } from '../../src/render/map-model.ts';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
-
-const MODEL: MapModel = {
-  signs: Object.keys(MUMBAI.hosts).map((host) => ({
-    host,
-    name: host,
-    shortName: host,
-    value: '₹600',
-    lamp: 'running',
-    leader: false,
-    stale: false,
-    label: `${host}: 600 rupees`,
-    dimmed: false,
-  })),
-  cables: MUMBAI.cables.map(({ fibre }) => ({
-    fibre,
-    name: fibre,
-    state: 'normal',
-    where: 500,
-    label: fibre,
-  })),
-  people: [
-    { client: 'asha', initial: 'A', shape: 'disc', label: 'Asha' },
-    { client: 'ravi', initial: 'R', shape: 'square', label: 'Ravi' },
-  ],
-  chips: [],
-  counter: null,
-};
+import { MODEL } from './map-model.ts';
 
 test.each([
   ['wide', { width: 704, height: 660 }, 14_000],

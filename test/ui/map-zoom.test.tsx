@@ -1,52 +1,25 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { useLayoutEffect, useState } from 'react';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import { distance, lerpPoint } from '../../src/render/geometry.ts';
 import type { Point } from '../../src/render/geometry.ts';
 import { layOut } from '../../src/render/layout.ts';
 import type { MapLayout } from '../../src/render/layout.ts';
-import type { MapModel } from '../../src/render/map-model.ts';
 import { straightStroke } from '../../src/render/straight-stroke.ts';
 import { CLOSEST, WHOLE, zoomedView } from '../../src/render/view.ts';
 import type { MapViewTransform } from '../../src/render/view.ts';
 import { zoomedLayout } from '../../src/render/zoomed.ts';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
 import type { MapStageProps } from '../../src/ui/map/map-stage.tsx';
+import { MODEL as WITH_PEOPLE } from './map-model.ts';
+import { click, get } from './user.ts';
+import { drag, line, pointer, stage } from './map-pointer.ts';
 
 const SIZE = { width: 704, height: 660 };
-const MODEL: MapModel = {
-  signs: Object.keys(MUMBAI.hosts).map((host) => ({
-    host,
-    name: host,
-    shortName: host,
-    value: '₹600',
-    lamp: 'running',
-    leader: false,
-    stale: false,
-    label: `Sign ${host}`,
-    dimmed: false,
-  })),
-  cables: MUMBAI.cables.map(({ fibre }) => ({
-    fibre,
-    name: fibre,
-    state: 'normal',
-    where: 500,
-    label: `Cable ${fibre}`,
-  })),
-  people: [],
-  chips: [],
-  counter: null,
-};
+const MODEL = { ...WITH_PEOPLE, people: [] };
 const WHOLE_LAYOUT = layOut(MUMBAI, SIZE, MODEL.signs);
 const WEST = ['western-line', 'airoli'];
-
-beforeEach(() => {
-  // The test DOM has no pointer capture.
-  if (!('setPointerCapture' in Element.prototype)) {
-    Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
-  }
-});
 
 let currentView: MapViewTransform;
 
@@ -71,7 +44,6 @@ function ControlledMap({
   );
 }
 
-const stage = (): HTMLElement => screen.getByRole('region', { name: 'Map' });
 const layoutNow = (): MapLayout => zoomedLayout(WHOLE_LAYOUT, currentView);
 const node = (host: string): Point => layoutNow().nodes[host] ?? { x: NaN, y: NaN };
 const whole = (): HTMLElement | null => screen.queryByRole('button', { name: 'Whole map' });
@@ -99,20 +71,7 @@ const wheel = async (
   return goesOn;
 };
 
-const pointer = (type: 'Down' | 'Move' | 'Up', p: Point, more: object = {}): void => {
-  fireEvent[`pointer${type}`](stage(), {
-    clientX: p.x,
-    clientY: p.y,
-    button: 0,
-    pointerId: 1,
-    pointerType: 'mouse',
-    ...more,
-  });
-};
 const finger = (id: number) => ({ pointerType: 'touch', pointerId: id, isPrimary: id === 1 });
-
-const line = (from: Point, to: Point): Point[] =>
-  Array.from({ length: 21 }, (_, i) => lerpPoint(from, to, i / 20));
 
 /** Pointer positions for a drag that crosses exactly these links at the current zoom. */
 const across = (fibres: readonly string[]): Point[] => {
@@ -178,7 +137,7 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
     />,
   );
   const drawn = across(WEST);
-  drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p));
+  drag(drawn);
   expect(whole()).toBeNull();
   pointer('Up', drawn.at(-1) ?? { x: 0, y: 0 });
 
@@ -190,7 +149,7 @@ test('the wheel is ignored during a cut gesture', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   const drawn = across(WEST);
-  drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p));
+  drag(drawn);
 
   expect(await wheel(node('bkc'), { deltaY: -500 })).toBe(false);
   expect(currentView).toBe(WHOLE);
@@ -205,7 +164,7 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan', as
   );
   const drawn = across(WEST);
   const tip = drawn.at(-1) ?? { x: 0, y: 0 };
-  drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, finger(1)));
+  drag(drawn, finger(1));
   const other = { x: tip.x + 100, y: tip.y };
   pointer('Down', other, finger(2));
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
@@ -234,9 +193,9 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan', as
   expect(onStrokeEnd).not.toHaveBeenCalled();
   expect(onCable).not.toHaveBeenCalled();
 
-  fireEvent.click(screen.getByRole('button', { name: 'Whole map' }));
+  click('Whole map');
   const again = across(WEST);
-  again.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, finger(1)));
+  drag(again, finger(1));
   pointer('Up', again.at(-1) ?? tip, finger(1));
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
@@ -250,7 +209,7 @@ test('a touch whose pointerup was missed does not turn later touches into a pinc
   const drawn = across(WEST);
   const tip = drawn.at(-1) ?? { x: 0, y: 0 };
   for (let times = 0; times < 2; times += 1) {
-    drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, next));
+    drag(drawn, next);
     pointer('Up', tip, next);
   }
   await frame();
@@ -276,14 +235,14 @@ test('Shift-drag or middle-drag pans a zoomed map, but Shift-drag cuts an unzoom
   unmount();
 
   render(<ControlledMap onStrokeStart={onStrokeStart} />);
-  across(WEST).forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, { shiftKey: true }));
+  drag(across(WEST), { shiftKey: true });
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
 });
 
 test('the “Whole map” button resets the zoom', () => {
   render(<ControlledMap from={zoomedView(WHOLE, { x: 0.2, y: 0.2 }, 4)} />);
 
-  fireEvent.click(screen.getByRole('button', { name: 'Whole map' }));
+  click('Whole map');
 
   expect(currentView).toBe(WHOLE);
   expect(whole()).toBeNull();
@@ -297,7 +256,7 @@ test('without a view callback, the wheel neither zooms the map nor scrolls the p
 
 test('keyboard focus pans an off-screen replica into view, but pointer focus does not', () => {
   render(<ControlledMap from={zoomedView(WHOLE, { x: 0.1, y: 0.9 }, 4)} />);
-  const vashi = screen.getByRole('button', { name: 'Sign vashi' });
+  const vashi = get.button('vashi: 600 rupees');
   const before = currentView;
   const byKey = vi.spyOn(Element.prototype, 'matches').mockImplementation(() => false);
   fireEvent.focus(vashi);

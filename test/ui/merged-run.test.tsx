@@ -1,33 +1,28 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { act, screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
 import type { Change } from '../../src/engine/index.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-const LATE = { timeout: 20_000 };
+import { click, get } from './user.ts';
 
 async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  act(() => actions.openStage('merging'));
+  act(() => house.actions.openStage('merging'));
   house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
-  act(() => actions.lookAt({ service, key }));
+  act(() => house.actions.lookAt({ service, key }));
   return house;
 }
 
 async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
-  act(() => house.theatre.app.actions.openPanel(id));
-  return screen.findByRole('dialog', {}, LATE);
+  return house.openPanel(id);
 }
 
 test('for a shared list, panels report convergence instead of linearizability', async () => {
   const house = await openFocusedOn('shared', 'list');
-  const { actions } = house.theatre.app;
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };
     const before = house.state().slice.operations.length;
-    act(() => actions.change(client, change));
+    act(() => house.actions.change(client, change));
     house.until(({ slice }) => slice.operations.length > before);
     house.until(({ slice }) => slice.operations.every(({ outcome }) => outcome !== null));
   };
@@ -36,12 +31,12 @@ test('for a shared list, panels report convergence instead of linearizability', 
   house.until(({ slice }) => slice.agree);
   does('kabir', 'remove', 'milk');
   house.until(({ slice }) => slice.agree);
-  act(() => actions.play(false));
+  act(() => house.actions.play(false));
   house.settle();
   expect(screen.getByText('added milk')).toBeVisible();
   expect(screen.getAllByText('removed milk')[0]).toBeVisible();
   const why = await panel(house, 'why');
-  expect(await within(why).findByText('Meera added milk', {}, LATE)).toBeVisible();
+  expect(await within(why).findByText('Meera added milk')).toBeVisible();
   expect(within(why).getByText('Kabir took milk off')).toBeVisible();
   expect(within(why).getByText('take milk off')).toBeVisible();
   const { operations, meters } = house.state().slice;
@@ -58,17 +53,13 @@ test('for a shared list, panels report convergence instead of linearizability', 
 
 test('the dashboard, “See why” and metrics all report seats oversold during a partition', async () => {
   const house = await openFocusedOn('seats', 'seats');
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));
   actions.setSpeed(10);
-  house.until(({ slice }) => slice.time > 15_000_000);
-  house.settle();
-  await screen.findByText('270 seats promised, there were 90.', {}, LATE);
+  house.settleAfter(({ slice }) => slice.time > 15_000_000);
+  await screen.findByText('270 seats promised, there were 90.');
   const board = screen.getByLabelText('Live metrics');
-  expect(within(board).getByRole('button', { name: 'Oversold' })).toHaveAttribute(
-    'data-grade',
-    'bad',
-  );
+  expect(get.button('Oversold', board)).toHaveAttribute('data-grade', 'bad');
   expect(house.state().slice.meters.belowZero).toBe(0);
   act(() => actions.repairAll());
   house.until(({ slice }) => slice.agree && slice.meters.belowZero !== 0);
@@ -82,11 +73,10 @@ test('the dashboard, “See why” and metrics all report seats oversold during 
   }
   act(() => actions.openPanel(null));
   act(() => actions.lookAt({ service: 'likes', key: 'likes' }));
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));
-  house.settle();
+  house.settleAfter(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));
   expect(house.state().slice.meters.belowZero).toBe(0);
   expect(board).not.toHaveTextContent('promised');
   expect(board).toHaveTextContent('data that merges');
-  fireEvent.click(within(board).getByRole('button', { name: 'See why' }));
-  expect(await screen.findByText(/linearizability is not checked/, {}, LATE)).toBeVisible();
+  click('See why', board);
+  expect(await screen.findByText(/linearizability is not checked/)).toBeVisible();
 });

@@ -1,38 +1,17 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
+import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { SessionState } from '../../src/engine/checker/session-state.ts';
 import { sessionStatusOf } from '../../src/ui/panels/meters/sessions.tsx';
-import { renderApp } from './render-app.tsx';
+import { renderApp, renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { check, ISLAND, ms, pay, runOf } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because lazy chunks load slowly on a busy machine. */
-const SOON = { timeout: 60_000 };
-
-const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
-
-async function played(run: ReturnType<typeof runOf>, at: number): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  actions.openFile(JSON.stringify(run));
-  house.until((state) => state.run.interventions.length === run.interventions.length);
-  actions.setSpeed(1);
-  actions.play(true);
-  house.until(({ slice }) => slice.time > at);
-  actions.play(false);
-  house.settle();
-  return house;
-}
+import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { change, click, find, get, textsByRole, textsOf } from './user.ts';
 
 const expectMatchesEngine = (house: RenderedApp): void => {
   house.settle();
   const { slice, run } = house.state();
-  const simulation = createSimulation(run);
-  simulation.runUntil(slice.time);
+  const simulation = simulated(run, slice.time);
   const { formal, freshness, epoch } = simulation.measures();
   expect({ formal: slice.formal, freshness: slice.freshness, epoch: slice.epoch }).toEqual({
     formal,
@@ -42,20 +21,18 @@ const expectMatchesEngine = (house: RenderedApp): void => {
 };
 
 async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
-  act(() => house.theatre.app.actions.openPanel('measures'));
-  const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
+  const drawer = await house.openPanel('measures', 'Metrics');
   house.settle();
   return drawer;
 }
 
 describe('formal availability in the Metrics panel', () => {
   it('a refusal on the minority side violates total and sticky but not majority availability', async () => {
-    const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-    const house = await played(runOf({ mode: 'cp', interventions }), ms(3500));
+    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
-    const terms = [...dialog.querySelectorAll('dt')].map((term) => term.textContent);
-    const counts = [...dialog.querySelectorAll('dd')].map((count) => count.textContent);
+    const terms = textsOf(dialog.querySelectorAll('dt'));
+    const counts = textsOf(dialog.querySelectorAll('dd'));
     expect(terms).toEqual([
       'Total availability: every running replica answers every request (the A of CAP)',
       'Sticky availability: a client that keeps to one running replica is answered',
@@ -71,7 +48,7 @@ describe('formal availability in the Metrics panel', () => {
   it('shows “not tried yet” before any request', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openNumbers(house);
-    expect([...dialog.querySelectorAll('dd')].map((count) => count.textContent)).toEqual([
+    expect(textsOf(dialog.querySelectorAll('dd'))).toEqual([
       'not tried yet',
       'not tried yet',
       'not tried yet',
@@ -82,7 +59,7 @@ describe('formal availability in the Metrics panel', () => {
 describe('freshness in the Metrics panel', () => {
   it('counts recent fresh reads and the violations since the replicas converged', async () => {
     const interventions = [
-      { ...cut },
+      CUT,
       pay(ms(2600), 'asha', 400),
       pay(ms(2700), 'ravi', 300),
       check(ms(2900), 'asha'),
@@ -90,19 +67,19 @@ describe('freshness in the Metrics panel', () => {
       check(ms(6500), 'asha'),
       check(ms(6500), 'ravi'),
     ];
-    const house = await played(runOf({ mode: 'ap', interventions }), ms(7500));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(7500));
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
     // Asha's read after the repair shows that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
-    fireEvent.click(within(dialog).getByRole('button', { name: /^2 of 3 reads/ }));
-    const checks = screen.getByRole('dialog', { name: 'The operations behind it' });
+    click(/^2 of 3 reads/, dialog);
+    const checks = get.dialog('The operations behind it');
     expect(rowsOf(checks)).toHaveLength(3);
-    fireEvent.click(within(checks).getByRole('button', { name: 'Back' }));
-    const again = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
-    fireEvent.click(within(again).getByRole('button', { name: /^Since the replicas converged/ }));
-    const blamed = screen.getByRole('dialog', { name: 'The operations behind it' });
+    click('Back', checks);
+    const again = await find.dialog('Metrics');
+    click(/^Since the replicas converged/, again);
+    const blamed = get.dialog('The operations behind it');
     expect(rowsOf(blamed)).toEqual([expect.stringContaining('Ashacheck')]);
   });
 });
@@ -110,7 +87,7 @@ describe('freshness in the Metrics panel', () => {
 /** Asha and Ravi both pay while South Mumbai is partitioned; then the partition heals. */
 const crisis = [
   pay(ms(1200), 'asha', 100),
-  { ...cut },
+  CUT,
   pay(ms(2600), 'asha', 400),
   pay(ms(2700), 'ravi', 300),
   check(ms(2900), 'asha'),
@@ -125,18 +102,17 @@ const rowsOf = (dialog: HTMLElement): string[] =>
 
 describe('listing the operations behind a count', () => {
   it('lists the operations of an availability count, and Back returns to the Metrics panel', async () => {
-    const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-    const house = await played(runOf({ mode: 'cp', interventions }), ms(3500));
+    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);
-    fireEvent.click(within(drawer).getByRole('button', { name: '1 of 1 answered: yes, so far' }));
-    const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
+    click('1 of 1 answered: yes, so far', drawer);
+    const behind = get.dialog('The operations behind it');
     expect(rowsOf(behind)).toEqual([expect.stringContaining('Ravipay ₹300')]);
-    fireEvent.click(within(behind).getByRole('button', { name: 'Back' }));
-    const again = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
+    click('Back', behind);
+    const again = await find.dialog('Metrics');
     fireEvent.click(
       within(again).getAllByRole('button', { name: '1 of 2 answered: not each time' })[0]!,
     );
-    const both = screen.getByRole('dialog', { name: 'The operations behind it' });
+    const both = get.dialog('The operations behind it');
     expect(rowsOf(both)).toEqual([
       expect.stringContaining('Ashapay ₹400'),
       expect.stringContaining('Ravipay ₹300'),
@@ -145,39 +121,35 @@ describe('listing the operations behind a count', () => {
 
   it('shows a long list in pages of 50, starting with the latest', async () => {
     const house = await renderApp({ free: true });
-    const { actions } = house.theatre.app;
-    actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
+    house.actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
     house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
-    actions.setSpeed(10);
-    actions.play(true);
-    house.until(({ slice }) => slice.operations.length > 150);
-    actions.play(false);
-    house.settle();
+    house.actions.setSpeed(10);
+    house.playUntil(({ slice }) => slice.operations.length > 150);
     const { operations } = house.state().slice;
     act(() =>
-      actions.openPanel(
+      house.actions.openPanel(
         'operations',
         operations.map(({ id }) => id),
       ),
     );
-    const dialog = screen.getByRole('dialog', { name: 'The operations behind it' });
+    const dialog = get.dialog('The operations behind it');
     expect(rowsOf(dialog)).toHaveLength(50);
-    fireEvent.click(within(dialog).getByRole('button', { name: /^Show \d+ of \d+ earlier ones/ }));
+    click(/^Show \d+ of \d+ earlier ones/, dialog);
     expect(rowsOf(dialog)).toHaveLength(100);
   });
 });
 
 describe('the Metrics panel', () => {
   it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
-    const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { latency } = house.state().slice.meters;
-    const table = within(drawer).getByRole('table', { name: 'Latency' });
-    const payments = within(table).getByRole('row', { name: /^Write/ });
+    const table = get.table('Latency', drawer);
+    const payments = get.row(/^Write/, table);
     expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
     const [, , , slowest] = within(payments).getAllByRole('button');
     fireEvent.click(slowest!);
-    const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
+    const behind = get.dialog('The operations behind it');
     const max = house
       .state()
       .slice.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
@@ -186,18 +158,18 @@ describe('the Metrics panel', () => {
   });
 
   it('counts a declined payment as answered but excludes it from write latency', async () => {
-    const house = await played(
+    const house = await renderPlayed(
       runOf({ mode: 'ap', interventions: [pay(500, 'asha', 900)] }),
       ms(1500),
     );
     const drawer = await openNumbers(house);
-    const table = within(drawer).getByRole('table', { name: 'Latency' });
-    expect(within(table).getByRole('row', { name: /^Write/ })).toHaveTextContent(/^Write0/);
+    const table = get.table('Latency', drawer);
+    expect(get.row(/^Write/, table)).toHaveTextContent(/^Write0/);
     expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
   });
 
   it('reports lost writes with their cause, messages per reply and the time to converge', async () => {
-    const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { traffic } = house.state().slice.meters;
     expect(drawer).toHaveTextContent(
@@ -214,7 +186,10 @@ describe('the Metrics panel', () => {
   });
 
   it('reports lagging replicas and pending hints during a partition', async () => {
-    const house = await played(runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }), ms(4200));
+    const house = await renderPlayed(
+      runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }),
+      ms(4200),
+    );
     const drawer = await openNumbers(house);
     const { divergence, hints } = house.state().slice.meters;
     expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 replicas are behind, on 1 key.`);
@@ -235,16 +210,14 @@ describe('the Metrics panel', () => {
       { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
-    await played(runOf({ mode: 'ap', interventions }), ms(5500));
-    const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
-    fireEvent.click(
-      within(phone).getByRole('button', { name: 'A session guarantee was violated' }),
-    );
-    const drawer = await screen.findByRole('dialog', { name: 'Consistency models' }, SOON);
+    await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
+    const phone = get.region(/^Asha’s phone/);
+    click('A session guarantee was violated', phone);
+    const drawer = await find.dialog('Consistency models');
     expect(
       screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
     ).toHaveLength(1);
-    const asha = within(await within(drawer).findByRole('table', { name: 'Asha' }, SOON));
+    const asha = within(await within(drawer).findByRole('table', { name: 'Asha' }));
     const own = asha.getByRole('row', { name: /^Read-your-writes/ });
     expect(own).toHaveTextContent('Violated, 1 of the 2 times it was put to the test');
     expect(own).toHaveTextContent(
@@ -253,8 +226,8 @@ describe('the Metrics panel', () => {
     expect(asha.getByRole('row', { name: /^Monotonic writes/ })).toHaveTextContent(
       'Not put to the test yet, so this says nothing',
     );
-    fireEvent.click(within(own).getByRole('button', { name: 'Show these 2 operations' }));
-    const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
+    click('Show these 2 operations', own);
+    const behind = get.dialog('The operations behind it');
     expect(rowsOf(behind)).toEqual([
       expect.stringContaining('Ashapay ₹100'),
       expect.stringContaining('Ashacheck'),
@@ -276,17 +249,16 @@ describe('the Metrics panel', () => {
 
   it('shows exact counts once a run with thousands of requests is paused', async () => {
     const house = await renderApp({ free: true });
-    const { actions } = house.theatre.app;
+    const { actions } = house;
     const settings = [{ path: 'crowd.size', value: 200 }];
     actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
     house.until(({ run }) => run.settings.length === 1);
-    act(() => actions.openPanel('measures'));
-    const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
+    const drawer = await house.openPanel('measures', 'Metrics');
     actions.setSpeed(1);
     actions.play(true);
     house.until(({ slice }) => slice.operations.length > 2500);
     const counted = (): number[] => {
-      const table = within(drawer).getByRole('table', { name: 'Latency' });
+      const table = get.table('Latency', drawer);
       return within(table)
         .getAllByRole('row')
         .slice(1)
@@ -300,12 +272,12 @@ describe('the Metrics panel', () => {
   });
 
   it('gives the same chart values through the keyboard slider and the table view', async () => {
-    const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const title = 'Divergence over time';
     const chart = within(drawer).getByRole('figure', { name: title });
     const moment = within(chart).getByRole('slider', { name: title });
-    fireEvent.change(moment, { target: { value: '2' } });
+    change(moment, '2');
     expect(moment).toHaveAttribute(
       'aria-valuetext',
       expect.stringMatching(/^2–3 s, .*, partition$/),
@@ -314,27 +286,22 @@ describe('the Metrics panel', () => {
       expect(other.getAttribute('aria-valuetext')).toMatch(/^2–3 s, /);
     }
     const said = moment.getAttribute('aria-valuetext') ?? '';
-    fireEvent.click(within(chart).getByRole('button', { name: `Read as a table: ${title}` }));
-    const table = within(chart).getByRole('table', { name: title });
-    const heads = within(table)
-      .getAllByRole('columnheader')
-      .map((head) => head.textContent);
+    click(`Read as a table: ${title}`, chart);
+    const table = get.table(title, chart);
+    const heads = textsByRole('columnheader', table);
     expect(heads).toEqual(['When', 'replicas behind', 'keys that differ', 'Faults']);
-    const cells = [...within(table).getByRole('row', { name: /^2–3 s/ }).children].map(
-      (cell) => cell.textContent,
-    );
+    const cells = textsOf(get.row(/^2–3 s/, table).children);
     expect(said).toBe(
       `${cells[0]}, replicas behind ${cells[1]}, keys that differ ${cells[2]}, ${cells[3]}`,
     );
-    fireEvent.click(within(chart).getByRole('button', { name: `Show as a chart: ${title}` }));
-    fireEvent.click(within(chart).getByRole('button', { name: 'Back to now' }));
+    click(`Show as a chart: ${title}`, chart);
+    click('Back to now', chart);
     expect(within(chart).getByRole('slider').getAttribute('aria-valuetext')).toMatch(/^5–6 s/);
   });
 
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
-    act(() => house.theatre.app.actions.openPanel('measures'));
-    const drawer = await screen.findByRole('dialog', {}, SOON);
+    const drawer = await house.openPanel('measures');
     house.settle();
     expect(within(drawer).getAllByRole('figure')).toHaveLength(2);
     expect(drawer.textContent).not.toMatch(/undefined|\bheld\b|answered|per second/);

@@ -1,31 +1,22 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { act, screen } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
 import { loadMoment } from '../../src/ui/proof/use-moment.ts';
 import { preload } from '../../src/ui/base/lazy.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { ISLAND, ms, pay, runOf } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-const press = (name: string | RegExp): void => {
-  fireEvent.click(screen.getByRole('button', { name }));
-};
+import { DOUBLE_SPEND, runOf } from './runs.ts';
+import { click, get } from './user.ts';
 
 /** Plays a double spend and clicks "Show the moment". `left` is the playhead before the click. */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
-  const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-  actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions })));
+  house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
   house.until(({ mode }) => mode === 'ap');
-  actions.play(true);
-  house.until(({ slice }) => slice.violations.length === 1);
-  house.settle();
-  press(/^See why/);
+  house.actions.play(true);
+  house.settleAfter(({ slice }) => slice.violations.length === 1);
+  click(/^See why/);
   const left = house.state().playhead;
-  press('Show the moment');
+  click('Show the moment');
   await act(async () => void (await preload(loadMoment, 'en')));
   house.settle();
   return { ...house, left };
@@ -48,7 +39,7 @@ describe('showing the moment of a violation', () => {
   it('returns to the previous playhead on Back and resumes the same run', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
-    press(/^Back to/);
+    click(/^Back to/);
     expect(state()).toMatchObject({ moment: null, cameFrom: null, playing: true });
     settle();
     expect(state().playhead).toBeGreaterThanOrEqual(left);
@@ -58,9 +49,9 @@ describe('showing the moment of a violation', () => {
 
   it('ends when playback reaches the previous playhead', async () => {
     const { state, until, left } = await shown();
-    press('Play');
+    click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
-    expect(screen.getByRole('button', { name: /^Back to/ })).toBeInTheDocument();
+    expect(get.button(/^Back to/)).toBeInTheDocument();
     until(({ moment }) => moment === null);
     expect(state().playhead).toBeGreaterThanOrEqual(left);
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
@@ -69,8 +60,8 @@ describe('showing the moment of a violation', () => {
   it('ends when an intervention starts a new branch', async () => {
     const { state, until } = await shown();
     // Intervening in the past starts a branch, so there is no position to return to.
-    const phone = screen.getByRole('region', { name: /^Asha/ });
-    fireEvent.click(within(phone).getByRole('button', { name: /check the balance/ }));
+    const phone = get.region(/^Asha/);
+    click(/check the balance/, phone);
     until(({ moment }) => moment === null);
     expect(state().cameFrom).toBeNull();
   });

@@ -1,6 +1,5 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { AppShell } from '../../src/ui/shell/app-shell.tsx';
@@ -8,13 +7,10 @@ import { loadWords } from '../../src/i18n/load.ts';
 import type { FlightFrame } from '../../src/store/state/app.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import type { AppHarness } from '../worker/app-harness.ts';
-import { renderApp, openMenu } from './render-app.tsx';
+import { openFromMenu, renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because lazy chunks load slowly on a busy machine. */
-const SOON = { timeout: 60_000 };
+import { click, find, get, textsOf } from './user.ts';
+import { simulated } from './runs.ts';
 
 type FlightFilter = (flight: FlightFrame) => boolean;
 const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && !relayed;
@@ -25,70 +21,59 @@ const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefin
 
 async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
   house.settle();
-  openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^Break more/ }));
-  const panel = await screen.findByRole('dialog', { name: 'Break more' }, SOON);
-  act(() => actions.pay('asha', 400));
+  const panel = await openFromMenu(house, /^Break more/, 'Break more');
+  act(() => house.actions.pay('asha', 400));
   house.until(() => flying(house.theatre, which) !== undefined);
-  fireEvent.click(within(panel).getByRole('button', { name: 'A message' }));
-  fireEvent.click(within(panel).getByRole('button', { name: 'Pause' }));
+  click('A message', panel);
+  click('Pause', panel);
   house.settle();
   return [house, panel];
 }
 
-const clickAction = (panel: HTMLElement, name: string): void => {
-  fireEvent.click(within(panel).getByRole('button', { name }));
-};
-const expectAnnounced = async (house: RenderedApp, sentence: string): Promise<void> => {
-  house.settle();
-  expect(await screen.findByText(sentence, {}, SOON)).toBeInTheDocument();
-};
 const goOn = (house: RenderedApp): void => {
-  act(() => house.theatre.app.actions.play(true));
+  act(() => house.actions.play(true));
   house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
 };
 
 test('dropping a client’s request from the message list leaves its outcome unknown', async () => {
   const [house, panel] = await opened(request);
-  const list = within(panel).getByRole('group', { name: 'In flight now' });
-  const first = within(list).getByRole('radio', { name: /^Asha’s request.* · pay ₹400$/ });
+  const list = get.group('In flight now', panel);
+  const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);
   expect(first).toBeChecked();
-  clickAction(panel, 'Drop it');
+  click('Drop it', panel);
   house.settle();
   expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
-  clickAction(panel, 'Drop it');
+  click('Drop it', panel);
   house.settle();
   expect(house.state().run.interventions).toHaveLength(2);
-  fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
+  click('Undo');
   house.settle();
   expect(house.state().run.interventions).toHaveLength(1);
-  fireEvent.click(await screen.findByRole('button', { name: 'Redo' }, SOON));
+  fireEvent.click(await find.button('Redo'));
   house.settle();
   goOn(house);
   expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'unknown' });
   const { run, slice } = house.state();
-  const again = createSimulation(run);
-  again.runUntil(slice.time);
+  const again = simulated(run, slice.time);
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
 test('a held message is listed under “Active faults” and can be released there', async () => {
   const [house, panel] = await opened(request);
-  clickAction(panel, 'Hold it back');
-  await expectAnnounced(house, 'Held back: Asha’s request. It waits where it arrives.');
-  const now = within(panel).getByRole('region', { name: 'Active faults' });
-  clickAction(now, 'Held back: Asha’s request: Release it');
-  await expectAnnounced(house, 'Released: Asha’s request.');
+  click('Hold it back', panel);
+  await house.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
+  const now = get.region('Active faults', panel);
+  click('Held back: Asha’s request: Release it', now);
+  await house.expectAnnounced('Released: Asha’s request.');
   goOn(house);
   expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
 });
 
 test('a duplicated payment request is applied only once', async () => {
   const [house, panel] = await opened(passedOn);
-  clickAction(panel, 'Duplicate it');
-  await expectAnnounced(house, 'Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
+  click('Duplicate it', panel);
+  await house.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
   goOn(house);
   expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
 });
@@ -121,28 +106,29 @@ async function onMap(
   return { ...theatre, settle };
 }
 
-async function press(id: number): Promise<void> {
-  const spot = await vi.waitFor(() => {
-    const found = document.querySelector(`[data-message="${id}"]`);
-    if (!found) throw new Error('the message cannot be pressed');
-    return found;
-  }, SOON);
+async function tap(id: number): Promise<void> {
+  const spot = await vi.waitFor(
+    () => {
+      const found = document.querySelector(`[data-message="${id}"]`);
+      if (!found) throw new Error('the message cannot be pressed');
+      return found;
+    },
+    { timeout: 60_000 },
+  );
   fireEvent.click(spot);
 }
 
 test('clicking overlapping messages on the map asks which message is meant', async () => {
   const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
   const theatre = await onMap(copied, 'ap');
-  await press(flying(theatre, copied)!.id);
-  const which = screen.getByRole('group', { name: 'Which message?' });
+  await tap(flying(theatre, copied)!.id);
+  const which = get.group('Which message?');
   const copies = within(which).getAllByRole('button');
   expect(copies.length).toBeGreaterThan(1);
   const name = copies[1]!.textContent;
   expect(name).toMatch(/^A replication message from Nariman Point to .*, for Asha · pay ₹400$/);
   fireEvent.click(copies[1]!);
-  fireEvent.click(
-    within(screen.getByRole('group', { name })).getByRole('button', { name: 'Drop it' }),
-  );
+  click('Drop it', get.group(name));
   theatre.settle();
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
 });
@@ -150,14 +136,10 @@ test('clicking overlapping messages on the map asks which message is meant', asy
 test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
   const theatre = await onMap(passedOn, 'cp');
   const { app, settle } = theatre;
-  await press(flying(theatre, passedOn)!.id);
-  const menu = screen.getByRole('group', { name: /^Asha’s request, forwarded/ });
+  await tap(flying(theatre, passedOn)!.id);
+  const menu = get.group(/^Asha’s request, forwarded/);
   const buttons = within(menu).getAllByRole('button');
-  expect(buttons.map(({ textContent }) => textContent)).toEqual([
-    'Drop it',
-    'Hold it back',
-    'Duplicate it',
-  ]);
+  expect(textsOf(buttons)).toEqual(['Drop it', 'Hold it back', 'Duplicate it']);
   fireEvent.click(buttons[0]!);
   settle();
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
@@ -167,6 +149,6 @@ test('clicking a message on the map offers to drop, hold or duplicate it', async
     theatre.until(({ slice }) => slice.faults.messages?.inVain.length === 1, 120_000);
   });
   expect(
-    await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/, {}, SOON),
+    await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/),
   ).toBeInTheDocument();
 });

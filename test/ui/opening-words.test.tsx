@@ -1,14 +1,11 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
 import type { OpeningStepId, State } from '../../src/store/state/state.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-const SOON = { timeout: 60_000 };
+import { get, textsOf } from './user.ts';
 
 /** The caption's text, with non-breaking spaces before amounts normalized. */
 const caption = () =>
@@ -21,7 +18,6 @@ const board = () => document.querySelector('.board')?.textContent ?? '';
  */
 function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
   const said = new Map<OpeningStepId | 'decided', string>();
-  const { actions } = house.theatre.app;
   const note = (state: State): void => {
     if (!state.openingStep) return;
     const { main, aside } = captionText(house.words, state);
@@ -35,7 +31,7 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
     });
     expect(caption()).toContain(said.get(house.state().openingStep ?? 'end'));
     if (house.state().asked === 'doors') return said;
-    actions.proceed();
+    house.actions.proceed();
     house.until((state) => {
       note(state);
       return state.asked === null;
@@ -71,7 +67,7 @@ describe('the guided intro', () => {
       'Last write wins: the replicas settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',
     );
     expect(board()).toContain('₹700 was paid from ₹500.');
-    expect(await screen.findByRole('dialog', {}, SOON)).toHaveTextContent(
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
       'In a network partition you can have every answer right (CP), or every request answered (AP). Not both. That is CAP.',
     );
   });
@@ -90,10 +86,7 @@ describe('the guided intro', () => {
       expect(said.get('settled')).toContain('₹400');
       expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
       expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
-      const all = [
-        ...said.values(),
-        (await screen.findByRole('dialog', {}, SOON)).textContent,
-      ].join(' ');
+      const all = [...said.values(), (await screen.findByRole('dialog')).textContent].join(' ');
       const terms =
         'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
       expect(
@@ -110,19 +103,15 @@ describe('the guided intro', () => {
   it('shows Asha’s refusal and a valid order for the successful operations', async () => {
     const house = await renderApp();
     house.until((state) => {
-      if (state.asked !== null && state.openingStep !== 'rule') house.theatre.app.actions.proceed();
+      if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
       return state.openingStep === 'rule';
     });
     house.settle();
-    const asha = screen.getByRole('region', { name: /Asha’s phone/ });
+    const asha = get.region(/Asha’s phone/);
     expect(asha).toHaveTextContent('Failed');
     expect(asha).toHaveTextContent('nothing was paid refused by Nariman Point');
     const order = screen.getByRole('list', { name: house.words.verdict.story });
-    expect([...order.children].map((stop) => stop.textContent)).toEqual([
-      'Asha paid ₹100',
-      'Ravi saw ₹500',
-      'Ravi paid ₹300',
-    ]);
+    expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
   it('prompts the user at exactly five steps', async () => {
@@ -131,7 +120,7 @@ describe('the guided intro', () => {
     house.until((state) => {
       if (state.openingStep && state.asked !== null && state.asked !== 'doors') {
         labels[state.openingStep] ??= 'seen';
-        house.theatre.app.actions.proceed();
+        house.actions.proceed();
       }
       return state.asked === 'doors';
     });
@@ -145,17 +134,17 @@ describe('prediction questions in the guided intro', () => {
     const goOn = (to: OpeningStepId): void => {
       while (house.state().openingStep !== to) {
         house.until(({ asked, openingStep }) => asked !== null || openingStep === to);
-        if (house.state().openingStep !== to) act(() => house.theatre.app.actions.proceed());
+        if (house.state().openingStep !== to) act(() => house.actions.proceed());
       }
     };
     const bet = async (question: string, name: string) => {
-      const options = within(await screen.findByRole('group', { name: question }, SOON));
+      const options = within(await screen.findByRole('group', { name: question }));
       fireEvent.click(options.getByRole('button', { name }));
     };
     goOn('refused');
     await bet('Will it be paid?', 'Yes');
     house.until(({ facts }) => Boolean(facts?.asha?.outcome));
-    await screen.findByText('You said: Yes. The run says: No.', {}, SOON);
+    await screen.findByText('You said: Yes. The run says: No.');
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
     const facts = house.state().facts!;
     const asha = { ...facts.asha!, outcome: 'unknown' } as const;
@@ -164,6 +153,6 @@ describe('prediction questions in the guided intro', () => {
     goOn('verdict');
     await bet('Left in the end?', '₹200');
     goOn('settled');
-    await screen.findByText('You were right: ₹200.', {}, SOON);
+    await screen.findByText('You were right: ₹200.');
   });
 });

@@ -5,10 +5,8 @@ import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import type { OpenTrial } from '../../src/worker/batch/client.ts';
 import { runSamples } from '../../src/worker/batch/sample.ts';
-import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 30_000 };
+import { renderStage } from './render-app.tsx';
+import { find } from './user.ts';
 
 /** The batch worker runs in this process, when a test asks. */
 const batch = vi.hoisted(() => ({ run: (): void => undefined }));
@@ -20,34 +18,26 @@ vi.mock('../../src/worker/batch/client.ts', () => {
   return { openTrial };
 });
 
-const button = (name: string | RegExp) => screen.findByRole('button', { name }, SOON);
 const textOf = (element: Element): string => element.textContent.replaceAll(/\s/g, ' ');
 
 async function open(system: string, seconds: number) {
-  const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  actions.openStage(system);
-  house.until(({ scenario, replaying }) => scenario.name === system && replaying === null);
+  const house = await renderStage(system);
+  const { actions } = house;
   actions.play(false);
   actions.look(seconds * SECOND);
-  const eventually = (check: () => void) =>
-    waitFor(() => {
-      house.settle();
-      check();
-    }, SOON);
-  return { house, actions, eventually };
+  return { house, eventually: house.eventually };
 }
 
 it('irctc has its four strategies in one grid, and only AP sells a berth twice', async () => {
   await open('irctc', 0);
-  fireEvent.click(await button('Compare all'));
-  const table = within(await screen.findByRole('table', {}, SOON));
+  fireEvent.click(await find.button('Compare all'));
+  const table = within(await screen.findByRole('table'));
   // The panel asks for its runs in an effect, which may run after the table appears.
   await waitFor(() => {
     act(() => batch.run());
     for (const cell of table.getAllByRole('button'))
       expect(cell.ariaLabel ?? cell.textContent).toMatch(/Sold twice: \d/);
-  }, SOON);
+  });
   const cells = table.getAllByRole('button').map((cell) => {
     const [, name, confirmed, twice] = /^(\w+),.*berths: (\d+)\. Sold twice: (\d+)/.exec(
       cell.ariaLabel ?? cell.textContent,
@@ -67,8 +57,8 @@ it('any three of irctc’s strategies stand side by side', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
   // Until the system's record has loaded, the three modes would be compared.
-  await button('Compare all');
-  await user.click(await button('Side by side'));
+  await find.button('Compare all');
+  await user.click(await find.button('Side by side'));
   // Queries by role or label are too slow to poll on three runs.
   const labelled = (label: string) =>
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;
@@ -105,8 +95,8 @@ it('any three of irctc’s strategies stand side by side', async () => {
 
 it('moving the sale’s waiting room, and taking it back, counts the ending anew', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
-  fireEvent.click(await button('Decisions'));
-  const panel = await screen.findByRole('dialog', { name: 'Decisions' }, SOON);
+  fireEvent.click(await find.button('Decisions'));
+  const panel = await find.dialog('Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(4);
   const overloaded = /\d+ payments confirmed, \d{3} charged and never told\.(?! [\d,]+ still)/;
   await eventually(() => expect(textOf(panel)).toMatch(overloaded));
@@ -120,7 +110,7 @@ it('moving the sale’s waiting room, and taking it back, counts the ending anew
   );
   expect(house.state().playhead).toBe(38 * SECOND);
 
-  fireEvent.click(await button('Take back: Open a waiting room'));
+  fireEvent.click(await find.button('Take back: Open a waiting room'));
   await eventually(() => expect(textOf(panel)).toContain(before));
   expect(textOf(panel)).not.toContain('still wait');
 });

@@ -1,30 +1,17 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createSimulation, microsOf } from '../../src/engine/index.ts';
-import { renderApp, openMenu, playThrough } from './render-app.tsx';
+import { microsOf } from '../../src/engine/index.ts';
+import { openMenu, playThrough, renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { change, click, find, get, press, textsOf } from './user.ts';
+import { simulated } from './runs.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-/** Generous timeout for messages that are lazy-loaded on first use. */
-const SOON = { timeout: 60_000 };
-
-const press = (key: string): void => {
-  fireEvent.keyDown(document.body, { key });
-};
-const click = (name: string | RegExp): void => {
-  fireEvent.click(screen.getByRole('button', { name }));
-};
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
-const answered = (house: RenderedApp, count: number): void =>
-  house.until(
-    ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
-  );
 
 describe('the page in free play', () => {
   it('single-key shortcuts can partition the network and make payments', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
     expect(
@@ -33,13 +20,13 @@ describe('the page in free play', () => {
     // Waits until the minority detects the partition, so that it fails requests outright.
     house.until(({ slice }) => slice.time > (slice.cutSince ?? 0) + 1_500_000);
     press('q');
-    answered(house, 1);
+    house.untilAnswered(1);
     press('w');
-    answered(house, 2);
+    house.untilAnswered(2);
     house.settle();
-    expect(screen.getByRole('region', { name: /Asha/ })).toHaveTextContent('Failed');
-    expect(screen.getByRole('region', { name: /Ravi/ })).toHaveTextContent('Paid');
-    expect(screen.getByRole('button', { name: '0/1 South unavailable' })).toBeVisible();
+    expect(get.region(/Asha/)).toHaveTextContent('Failed');
+    expect(get.region(/Ravi/)).toHaveTextContent('Paid');
+    expect(get.button('0/1 South unavailable')).toBeVisible();
     click('1/1 North available');
     const dialog = screen.getByRole('dialog');
     expect(within(dialog).getAllByRole('row')).toHaveLength(2);
@@ -48,41 +35,36 @@ describe('the page in free play', () => {
   });
 
   it('the dashboard reports that nobody got an answer when all requests were refused', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
-    const board = screen.getByRole('region', { name: 'Live metrics' });
+    const house = await renderFreePlay();
+    const board = get.region('Live metrics');
     expect(board).toHaveTextContent('Switch traffic on');
     press('1');
     house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
     press('q');
-    answered(house, 1);
+    house.untilAnswered(1);
     house.settle();
     expect(board).toHaveTextContent('Nobody got an answer.');
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
   it('replays the same interventions under AP and explains the resulting violation', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
     press('q');
-    answered(house, 1);
+    house.untilAnswered(1);
     press('w');
-    answered(house, 2);
+    house.untilAnswered(2);
     house.settle();
-    fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
-    house.until(({ slice, rewinding }) => !rewinding && slice.violations.length > 0);
-    house.settle();
-    expect(screen.getByRole('region', { name: 'Live metrics' })).toHaveTextContent(
-      '₹700 was paid from ₹600.',
-    );
-    expect(screen.getByRole('radio', { name: /^AP/ })).toBeChecked();
+    fireEvent.click(get.radio(/^AP/));
+    house.settleAfter(({ slice, rewinding }) => !rewinding && slice.violations.length > 0);
+    expect(get.region('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
+    expect(get.radio(/^AP/)).toBeChecked();
     click('1 violation');
     expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2);
     press('Escape');
     fireEvent.click(screen.getAllByRole('button', { name: 'See why' })[0]!);
-    const why = screen.getByRole('dialog', { name: 'See why' });
+    const why = get.dialog('See why');
     expect(why).toHaveTextContent('₹700 was paid from ₹600.');
     expect(why).toHaveTextContent(
       /was lost in the cut [\w -]+ cable, so the replica in Andheri answered/,
@@ -94,65 +76,57 @@ describe('the page in free play', () => {
     // Makes the replay advance about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
-    const { actions } = house.theatre.app;
     act(() => {
-      actions.setSpeed(100);
+      house.actions.setSpeed(100);
     });
     house.until(({ playhead }) => playhead > 20_000_000);
     press(' ');
     house.settle();
-    const board = screen.getByRole('region', { name: 'Live metrics' });
+    const board = get.region('Live metrics');
     const textBefore = board.textContent;
-    fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
+    fireEvent.click(get.radio(/^AP/));
     house.until(({ reached, replaying }) => replaying === 'slow' && reached > 2_000_000);
     expect(board).toHaveTextContent(/Replaying: \d+ s of \d+ s/);
     expect(screen.getByRole('progressbar')).toHaveAttribute('value');
     press('?');
-    const dialog = screen.getByRole('dialog', { name: 'Keys' });
+    const dialog = get.dialog('Keys');
     expect(dialog).toHaveTextContent('Till then you see the run before.');
-    fireEvent.click(within(dialog).getByRole('button', { name: 'Cancel' }));
-    house.until(({ mode }) => mode === 'cp');
-    house.settle();
+    click('Cancel', dialog);
+    house.settleAfter(({ mode }) => mode === 'cp');
     expect(screen.queryByRole('progressbar')).toBeNull();
-    expect(screen.getByRole('radio', { name: /^CP/ })).toBeChecked();
+    expect(get.radio(/^CP/)).toBeChecked();
     expect(board.textContent).toBe(textBefore);
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
   it('pays the amount selected on the client’s card', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
-    fireEvent.change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), {
-      target: { value: '50' },
-    });
+    const house = await renderFreePlay();
+    change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), '50');
     click('Asha: pay ₹50');
-    answered(house, 1);
+    house.untilAnswered(1);
     house.settle();
-    const asha = screen.getByRole('region', { name: /Asha/ });
+    const asha = get.region(/Asha/);
     expect(asha).toHaveTextContent('₹550 left');
     click('Asha was told ₹550. Show the operations behind it.');
     expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
   });
 
   it('shows the age of a client’s known balance: at start, just now, or seconds ago', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
-    expect(screen.getByRole('region', { name: /Ravi/ })).toHaveTextContent('₹600at start');
+    const house = await renderFreePlay();
+    expect(get.region(/Ravi/)).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
-    answered(house, 1);
-    const asha = screen.getByRole('region', { name: /Asha/ });
-    const ravi = screen.getByRole('region', { name: /Ravi/ });
+    house.untilAnswered(1);
+    const asha = get.region(/Asha/);
+    const ravi = get.region(/Ravi/);
     expect(asha).toHaveTextContent('just now');
-    house.until(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
-    house.settle();
+    house.settleAfter(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
     expect(asha).toHaveTextContent(/\d+ s ago/);
     // Ravi has sent no request, so his card still shows the old balance.
     expect(ravi).toHaveTextContent(/₹600stale for \d+ s/);
   });
 
   it('ignores single-key shortcuts when they are disabled', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     press('?');
     fireEvent.click(screen.getByRole('checkbox', { name: /Single keys/ }));
     click('Close');
@@ -163,31 +137,23 @@ describe('the page in free play', () => {
   });
 
   it('ignores shortcuts typed into a text field', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     openMenu(house);
     click(/^Open a link or a file/);
-    fireEvent.keyDown(screen.getByLabelText('Paste a link somebody shared'), { key: '1' });
+    press('1', screen.getByLabelText('Paste a link somebody shared'));
     house.settle();
     expect(house.state().slice.cuts).toEqual({});
   });
 
   it('reports an invalid link and keeps the current run', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     const before = house.state().run;
     openMenu(house);
     click(/^Open a link or a file/);
-    fireEvent.change(screen.getByLabelText('Paste a link somebody shared'), {
-      target: { value: 'https://example.org/#1.!!!' },
-    });
+    change(screen.getByLabelText('Paste a link somebody shared'), 'https://example.org/#1.!!!');
     click('Open');
     house.settle();
-    const said = await screen.findByText(
-      /This link cannot be opened\. .+ Your run stays\./,
-      {},
-      SOON,
-    );
+    const said = await screen.findByText(/This link cannot be opened\. .+ Your run stays\./);
     expect(said).toBeVisible();
     expect(house.state().run).toEqual(before);
     click('Dismiss');
@@ -195,20 +161,18 @@ describe('the page in free play', () => {
   });
 
   it('names the offending field of an invalid scenario file', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
-    house.theatre.app.actions.openFile('{"version":1,"name":"x"}');
+    const house = await renderFreePlay();
+    house.actions.openFile('{"version":1,"name":"x"}');
     house.settle();
     const said = /This file cannot be opened\. Line 1: “Duration, in s” is missing\. \(duration\)/;
-    expect(await screen.findByText(said, {}, SOON)).toBeVisible();
-    house.theatre.app.actions.openFile('not json');
+    expect(await screen.findByText(said)).toBeVisible();
+    house.actions.openFile('not json');
     house.settle();
     expect(screen.getByText(/Line 1, column 1: A scenario begins with \{/)).toBeVisible();
   });
 
   it('offers a share link that includes the language only if that option is ticked', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
     click('Share');
@@ -221,13 +185,12 @@ describe('the page in free play', () => {
   });
 
   it('“About this run” shows the run’s interventions and seed', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
     const { seed } = house.state().run;
     openAbout(house);
-    const about = screen.getByRole('dialog', { name: 'About this run' });
+    const about = get.dialog('About this run');
     expect(about).toHaveTextContent(/cut Mahim causeway, Dadar-Sion rail and harbour/);
     expect(about).toHaveTextContent('picked so that the leader sits in the north');
     click('Another seed');
@@ -235,7 +198,7 @@ describe('the page in free play', () => {
     expect(house.state().run.seed).not.toBe(seed);
     expect(house.state().run.interventions).toHaveLength(1);
     openAbout(house);
-    expect(screen.getByRole('dialog', { name: 'About this run' })).toHaveTextContent(
+    expect(get.dialog('About this run')).toHaveTextContent(
       'Delays and timeouts are drawn from the seed.',
     );
   });
@@ -243,8 +206,8 @@ describe('the page in free play', () => {
   it('shows the trace hash with its time, matching a simulation run to that time', async () => {
     const house = await renderApp({ free: true });
     press('q');
-    answered(house, 1);
-    act(() => house.theatre.app.actions.play(false));
+    house.untilAnswered(1);
+    act(() => house.actions.play(false));
     house.settle();
     for (const open of [() => click('Share'), () => openAbout(house)]) {
       open();
@@ -253,43 +216,39 @@ describe('the page in free play', () => {
       if (folded) fireEvent.click(folded);
       const [, at] = /Hash at ([\d.]+)\ss/.exec(dialog.textContent) ?? [];
       expect(dialog).toHaveTextContent(`with --until ${at}s.`);
-      const simulation = createSimulation(house.state().run);
-      simulation.runUntil(microsOf(`${at}s`)!);
+      const simulation = simulated(house.state().run, microsOf(`${at}s`)!);
       expect(within(dialog).getByText(simulation.traceHash())).toBeVisible();
-      fireEvent.click(within(dialog).getByRole('button', { name: 'Close' }));
+      click('Close', dialog);
     }
   });
 
   it('“About this run” names each injected fault', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
-    const { actions } = house.theatre.app;
-    act(() => actions.intervene({ kind: 'pause', host: 'worli' }));
+    const house = await renderFreePlay();
+    act(() => house.actions.intervene({ kind: 'pause', host: 'worli' }));
     house.until(({ run }) => run.interventions.length === 1);
-    act(() => actions.intervene({ kind: 'block', pairs: [['bkc', 'vashi']] }));
+    act(() => house.actions.intervene({ kind: 'block', pairs: [['bkc', 'vashi']] }));
     house.until(({ run }) => run.interventions.length === 2);
     openAbout(house);
-    const about = screen.getByRole('dialog', { name: 'About this run' });
+    const about = get.dialog('About this run');
     const named = (text: RegExp) => within(about).findByText(text);
     expect(await named(/^\d+\.\d\ss: Worli’s pause$/)).toBeVisible();
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
   it('“About this run” lists the scenario’s timeline and the user’s interventions separately, in order', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
     const timeline = [
       { ...cut, kind: 'heal', at: 9_000_000 },
       { ...cut, at: 8_000_000 },
     ];
-    house.theatre.app.actions.openFile(JSON.stringify({ ...scenario, timeline }));
+    house.actions.openFile(JSON.stringify({ ...scenario, timeline }));
     house.until((state) => state.scenario.timeline.length === 2);
     press('q');
-    answered(house, 1);
+    house.untilAnswered(1);
     openAbout(house);
-    const about = screen.getByRole('dialog', { name: 'About this run' });
+    const about = get.dialog('About this run');
     expect([...about.querySelectorAll('.acts')].map((acts) => acts.children.length)).toEqual([
       2, 1,
     ]);
@@ -317,25 +276,23 @@ describe('the guided intro’s closing screen', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)('defines C, A and P: %s', async (language) => {
     const house = await renderApp({ language });
     playThrough(house);
-    const card = within(await screen.findByRole('dialog', {}, SOON));
-    const texts = (role: string) => card.getAllByRole(role).map((one) => one.textContent);
+    const card = within(await screen.findByRole('dialog'));
+    const texts = (role: string) => textsOf(card.getAllByRole(role));
     expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
     expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
     expect(texts('button')[0]).toBe(house.words.doors.free);
-    await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), SOON);
+    await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), {
+      timeout: 60_000,
+    });
   });
 
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
-    [
-      'Test my own system',
-      () =>
-        expect(screen.findByRole('dialog', { name: 'Own system' }, SOON)).resolves.toBeVisible(),
-    ],
+    ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
   ])('%s leads to free play', async (door, then) => {
     const house = await renderApp();
     playThrough(house);
-    await screen.findByRole('dialog', {}, SOON);
+    await screen.findByRole('dialog');
     click(door);
     house.settle();
     expect(house.state().openingStep).toBeNull();
@@ -345,9 +302,9 @@ describe('the guided intro’s closing screen', () => {
   it('“Show it to a room” restarts the guided intro in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
-    await screen.findByRole('dialog', {}, SOON);
+    await screen.findByRole('dialog');
     click('Show it to a room');
-    const leave = await screen.findByRole('button', { name: 'Leave room view' }, SOON);
+    const leave = await find.button('Leave room view');
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true, sound: true });
     fireEvent.click(leave);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
@@ -356,12 +313,12 @@ describe('the guided intro’s closing screen', () => {
   it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
     const house = await renderApp();
     playThrough(house);
-    await screen.findByRole('dialog', {}, SOON);
+    await screen.findByRole('dialog');
     click('Learn it step by step');
-    fireEvent.click(await screen.findByText('The introduction, one press at a time', {}, SOON));
+    fireEvent.click(await screen.findByText('The introduction, one press at a time'));
     house.until(({ asked }) => asked === 'next');
     expect(house.state().reducedMotion).toBe(true);
-    expect(screen.getByRole('button', { name: 'Next' })).toBeVisible();
+    expect(get.button('Next')).toBeVisible();
     const { playhead, openingStep } = house.state();
     house.settle();
     expect(house.state()).toMatchObject({ playhead, openingStep });
@@ -395,9 +352,9 @@ it('the guided intro’s closing screen offers neither Pause nor Undo', async ()
 it('in the guided intro, cutting the wrong link offers “Cut it for me”', async () => {
   const house = await renderApp();
   house.until(({ asked }) => asked === 'cut');
-  act(() => house.theatre.app.actions.cut(['harbour']));
+  act(() => house.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
-  fireEvent.click(within(toast).getByRole('button', { name: 'Cut it for me' }));
+  click('Cut it for me', toast);
   house.until(({ openingStep }) => openingStep === 'parted');
   expect(house.state().notice).toBeNull();
 });

@@ -23,7 +23,7 @@ describe('the panel registry', () => {
 
 it('a modeless panel makes the side column inert as soon as it is requested', async () => {
   const house = await renderApp({ free: true });
-  const { openPanel } = house.theatre.app.actions;
+  const { openPanel } = house.actions;
   const column = (): HTMLElement =>
     screen.getByRole('region', { name: house.words.app.column, hidden: true });
   expect(column()).not.toHaveAttribute('inert');

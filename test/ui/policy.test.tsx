@@ -1,19 +1,14 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { FROM_DELHI } from '../../src/engine/systems/adaptive/scenario.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
-import { renderApp } from './render-app.tsx';
+import { renderStage } from './render-app.tsx';
 import { ms } from './runs.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 30_000 };
-
 it('the map shows each city’s level with what it saw, and the timeline lists the changes', async () => {
-  const page = await renderApp({ free: true, map: <LiveMap /> });
-  const { actions } = page.theatre.app;
-  actions.openStage('adaptive');
-  page.until(({ scenario, replaying }) => scenario.name === 'adaptive' && replaying === null);
+  const page = await renderStage('adaptive', { map: <LiveMap /> });
+  const { actions } = page;
   actions.tune([{ path: 'strategy', value: 'by-silence' }]);
   page.until(({ run, replaying }) => run.settings.length > 0 && replaying === null);
   actions.intervene({ kind: 'block', pairs: FROM_DELHI });
@@ -21,20 +16,17 @@ it('the map shows each city’s level with what it saw, and the timeline lists t
   actions.play(false);
   const later = page.state().run.interventions[0]!.at + ms(1500);
   actions.look(later);
-  page.until(({ slice }) => slice.time === later);
-  page.settle();
+  page.settleAfter(({ slice }) => slice.time === later);
 
-  await screen.findByRole('img', { name: 'Mumbai: silent 3: LOCAL_QUORUM' }, SOON);
-  await screen.findByRole('img', { name: 'Delhi: QUORUM' }, SOON);
-  await screen.findByRole('img', { name: /^Mumbai\. Changes by the policy: 3\./ }, SOON);
-  await screen.findByRole(
-    'img',
-    { name: /^Delhi\. Changes by the policy: 0\. Requests unanswered: [1-9]/ },
-    SOON,
-  );
+  await screen.findByRole('img', { name: 'Mumbai: silent 3: LOCAL_QUORUM' });
+  await screen.findByRole('img', { name: 'Delhi: QUORUM' });
+  await screen.findByRole('img', { name: /^Mumbai\. Changes by the policy: 3\./ });
+  await screen.findByRole('img', {
+    name: /^Delhi\. Changes by the policy: 0\. Requests unanswered: [1-9]/,
+  });
 
   actions.openPanel('time');
-  const changes = await screen.findByRole('region', { name: 'The policy’s latest changes' }, SOON);
+  const changes = await screen.findByRole('region', { name: 'The policy’s latest changes' });
   const [latest] = within(changes).getAllByRole('listitem');
   expect(latest).toHaveTextContent(
     /sees no message from Delhi 1, Delhi 2 and Delhi 3, and switches to LOCAL_QUORUM/,

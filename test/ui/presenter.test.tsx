@@ -3,19 +3,14 @@ import { describe, expect, it, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../src/engine/internal.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { click, find, get, press } from './user.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
-/** Generous timeout, because presenter view is lazy-loaded. */
-const SOON = { timeout: 60_000 };
-
-const press = (key: string, target: Element = document.body): void => {
-  fireEvent.keyDown(target, { key });
-};
 
 /** Enters presenter view by pressing PageDown, as a presentation remote does. */
 async function enter(house: RenderedApp): Promise<void> {
   press('PageDown');
-  await screen.findByRole('button', { name: 'Leave room view' }, SOON);
+  await find.button('Leave room view');
   house.settle();
 }
 
@@ -31,8 +26,7 @@ function walk(house: RenderedApp): readonly string[] {
     house.settle();
     // Lets a payment in flight finish instead of skipping it.
     if (before.openingStep === null && house.state().playing)
-      house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
-    house.settle();
+      house.settleAfter(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
     if (said.at(-1) !== caption()) said.push(caption());
     const large = document.querySelector('.room-price')?.textContent ?? null;
     expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);
@@ -47,7 +41,7 @@ describe('presenter view driven by a remote', () => {
     press('PageDown');
     house.settle();
     // Waits for the lazy-loaded captions.
-    await screen.findByText(/^Next: Asha pays/, {}, SOON);
+    await screen.findByText(/^Next: Asha pays/);
     const said = walk(house);
     const wanted = [
       /^Next: the same taps, under “AP”/,
@@ -76,7 +70,7 @@ describe('presenter view driven by a remote', () => {
     house.until(({ playhead }) => playhead > 4_000_000);
     await enter(house);
     press('PageDown');
-    await screen.findByText(/^Next: Asha pays/, {}, SOON);
+    await screen.findByText(/^Next: Asha pays/);
     press('PageUp');
     house.settle();
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
@@ -87,7 +81,7 @@ describe('presenter view driven by a remote', () => {
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
     walk(house);
-    fireEvent.click(screen.getByRole('button', { name: 'Leave room view' }));
+    click('Leave room view');
     expect(house.state()).toMatchObject({ openingStep: 'end', led: false });
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -102,7 +96,7 @@ describe('presenter view driven by a remote', () => {
     press('ArrowLeft');
     house.settle();
     expect(caption()).toBe('It begins here.');
-    const rule = screen.getByRole('radio', { name: /^CP/ });
+    const rule = get.radio(/^CP/);
     press('ArrowRight', rule);
     house.settle();
     expect(caption()).toBe('It begins here.');
@@ -115,8 +109,8 @@ describe('presenter view driven by a remote', () => {
   it('closes an open panel once it is scrolled to its end, then continues', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
-    fireEvent.click(screen.getByRole('button', { name: 'More' }));
-    await screen.findByRole('dialog', {}, SOON);
+    click('More');
+    await screen.findByRole('dialog');
     press('PageDown');
     expect(house.state().panel).toBeNull();
     press('PageDown');
@@ -137,19 +131,19 @@ it('presenter view continues from the guided intro through a case study’s demo
   await enter(house);
   walk(house);
   press('PageDown');
-  await screen.findByText(/^Next: Station boards\./, {}, SOON);
+  await screen.findByText(/^Next: Station boards\./);
   // The first extra press only announces the next case study; the intro's closing screen stays.
   expect(house.state().openingStep).toBe('end');
   press('PageDown');
-  house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
+  house.untilScenario('trains');
   const text = await loadText('trains', 'en');
   for (const { id, steps } of builtInSystem('trains')!.tries!) {
     const [title, see] = [text[`try.${id}`], text[`try.${id}.see`]];
     press('PageDown');
-    await screen.findByText(`Next: ${title}.`, {}, SOON);
+    await screen.findByText(`Next: ${title}.`);
     press('PageDown');
-    house.theatre.app.actions.setSpeed(1);
-    await screen.findByText(`${title}. ${see}`, {}, SOON);
+    house.actions.setSpeed(1);
+    await screen.findByText(`${title}. ${see}`);
     house.until(({ playing }) => playing);
     // Each press advances to the demo's next step without skipping any.
     const moments = new Set(steps.map(({ after }) => after)).size;
@@ -160,13 +154,12 @@ it('presenter view continues from the guided intro through a case study’s demo
         expect(caption()).not.toMatch(/^Next:/);
       }
     }
-    house.until(({ playing }) => !playing);
-    house.settle();
-    await screen.findByText(EXPECTED_SUMMARIES[id]!, {}, SOON);
+    house.settleAfter(({ playing }) => !playing);
+    await screen.findByText(EXPECTED_SUMMARIES[id]!);
     expect(house.state().slice.operations.filter(({ byHand }) => byHand)).toHaveLength(moments - 1);
   }
   press('PageDown');
-  await screen.findByText(/^Next: Likes and lists\./, {}, SOON);
+  await screen.findByText(/^Next: Likes and lists\./);
   press('PageDown');
   house.until(({ scenario }) => scenario.name === 'merging');
 });
@@ -175,7 +168,7 @@ it('PageDown does not enter presenter view from the timeline, with Ctrl, or when
   const full = vi.fn<() => Promise<void>>().mockResolvedValue();
   Object.assign(document.documentElement, { requestFullscreen: full });
   const house = await renderApp({ free: true });
-  const line = await screen.findByRole('slider', {}, SOON);
+  const line = await screen.findByRole('slider');
   const from = house.state().playhead;
   press('PageDown', line);
   expect(house.state().playhead).toBeLessThan(from);
@@ -187,13 +180,13 @@ it('PageDown does not enter presenter view from the timeline, with Ctrl, or when
   press('PageDown');
   expect(full).toHaveBeenCalledOnce();
   Reflect.deleteProperty(document.documentElement, 'requestFullscreen');
-  await screen.findByRole('button', { name: 'Leave room view' }, SOON);
+  await find.button('Leave room view');
 });
 
 it('presenter view advances with the Next button and exits on browser Back', async () => {
   const house = await renderApp({ free: true });
   await enter(house);
-  const next = screen.getByRole('button', { name: 'Next' });
+  const next = get.button('Next');
   fireEvent.click(next);
   house.settle();
   expect(caption()).toMatch(/^Next: Asha pays/);
@@ -225,7 +218,7 @@ it('for a view-only shared run, presenter view goes straight to the guided intro
 
 it('starting the guided intro from presenter view closes a comparison', async () => {
   const house = await renderApp({ free: true });
-  house.theatre.app.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
+  house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
   house.settle();
   await enter(house);
   walk(house);

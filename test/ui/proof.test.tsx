@@ -1,5 +1,5 @@
 import { render, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { FoundViolation, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -20,8 +20,7 @@ import { MeasureHarness } from '../property/measure-harness.ts';
 import { read } from '../history-io/history-files.ts';
 import { EN, HI, HI_LATN, ms, runOf, simulated } from './runs.ts';
 import type { ProofCatalogues } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { textsOf } from './user.ts';
 
 /** Widths and font sizes for a phone, the side column and a projector. */
 const SIZES = [
@@ -202,7 +201,7 @@ it('the proof diagram has an equivalent text list for screen readers', () => {
   render(<ProofPicture picture={picture} label="Who did what" />);
   const figure = screen.getByRole('figure', { name: 'Who did what' });
   const told = within(figure).getAllByRole('listitem');
-  expect(told.map(({ textContent }) => textContent)).toEqual([
+  expect(textsOf(told)).toEqual([
     'cut',
     'Asha, pays ₹100',
     'Ravi, checks: ₹600',

@@ -1,29 +1,32 @@
 /** Renders the real app without the map, running store, worker code and engine in one process. */
-import { act, fireEvent, render, screen } from '@testing-library/react';
+import { act, render, screen, waitFor } from '@testing-library/react';
 import { Profiler } from 'react';
 import type { ReactNode } from 'react';
-import { onTestFinished } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { attachKeys } from '../../src/ui/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../src/ui/panels/presenter/presenter.ts';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 import { AppShell } from '../../src/ui/shell/app-shell.tsx';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';
-import type { State } from '../../src/store/state/state.ts';
+import type { PanelId, State } from '../../src/store/state/state.ts';
 import { loadWords } from '../../src/i18n/load.ts';
-import type { Messages } from '../../src/i18n/en.ts';
+import type { Micros, Run } from '../../src/engine/index.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../worker/app-harness.ts';
+import { click, find } from './user.ts';
 
-export interface RenderedApp {
-  readonly theatre: AppHarness;
-  readonly words: Messages;
-  readonly language: Language;
-  readonly state: () => State;
-  readonly until: (done: (state: State) => boolean) => void;
-  /** Runs 20 frames so that pending worker messages arrive. */
-  readonly settle: () => void;
-}
+export type RenderedApp = Awaited<ReturnType<typeof renderApp>>;
+
+type Done = (state: State) => boolean;
+type Options = AppHarnessOptions & {
+  language?: Language;
+  free?: boolean;
+  map?: ReactNode;
+  onCommit?: () => void;
+  /** Called before the first render. */
+  prepare?: (theatre: AppHarness) => void;
+};
 
 /** Plays the guided intro to its closing screen, confirming every prompt. */
 export function playThrough(house: RenderedApp): void {
@@ -33,20 +36,46 @@ export function playThrough(house: RenderedApp): void {
   });
 }
 
-export function openMenu({ words }: RenderedApp): void {
-  fireEvent.click(screen.getByRole('button', { name: words.bar.more }));
+/** Opens a panel by its row in the More menu. */
+export function openFromMenu(house: RenderedApp, row: RegExp, title: string | RegExp) {
+  openMenu(house);
+  click(row);
+  return find.dialog(title);
 }
 
-export async function renderApp(
-  options: AppHarnessOptions & {
-    language?: Language;
-    free?: boolean;
-    map?: ReactNode;
-    onCommit?: () => void;
-    /** Called before the first render. */
-    prepare?: (theatre: AppHarness) => void;
-  } = {},
+export function openMenu({ words }: RenderedApp): void {
+  click(words.bar.more);
+}
+
+/** Renders free play, once the worker's first messages have arrived. */
+export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.settle();
+  return house;
+}
+
+/** Renders free play on a built-in scenario or on the given one. */
+export async function renderStage(
+  stage: Run['scenario'],
+  options: Options = {},
 ): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.actions.openStage(stage);
+  house.untilScenario(typeof stage === 'string' ? stage : stage.name);
+  return house;
+}
+
+/** Opens the run from a file, plays it past `time` and pauses. */
+export async function renderPlayed(run: Run, time: Micros): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
+  house.actions.openFile(JSON.stringify(run));
+  house.until((state) => state.run.interventions.length === run.interventions.length);
+  house.actions.setSpeed(1);
+  house.playUntil(({ slice }) => slice.time > time);
+  return house;
+}
+
+export async function renderApp(options: Options = {}) {
   const theatre = openAppHarness(options);
   options.prepare?.(theatre);
   const language = options.language ?? 'en';
@@ -71,18 +100,51 @@ export async function renderApp(
       <AppShell shell={shell} map={options.map} />
     </Profiler>,
   );
+  const { actions } = theatre.app;
+  const until = (done: Done): void => act(() => void theatre.until(done, 120_000));
+  const settle = (): void =>
+    act(() => {
+      for (let i = 0; i < 20; i++) theatre.frame();
+    });
   return {
     theatre,
+    actions,
     words,
     language,
     state: theatre.state,
-    until: (done) => {
-      act(() => void theatre.until(done, 120_000));
+    until,
+    /** Runs 20 frames so that pending worker messages arrive. */
+    settle,
+    settleAfter: (done: Done): void => {
+      until(done);
+      settle();
     },
-    settle: () => {
-      act(() => {
-        for (let i = 0; i < 20; i++) theatre.frame();
-      });
+    untilScenario: (name: string): void =>
+      until(({ scenario, replaying }) => scenario.name === name && replaying === null),
+    untilAnswered: (count: number): void =>
+      until(
+        ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
+      ),
+    /** Plays until `done`, then pauses and settles. */
+    playUntil: (done: Done): void => {
+      actions.play(true);
+      until(done);
+      actions.play(false);
+      settle();
+    },
+    /** Delivers worker messages until the assertions pass. */
+    eventually: (check: () => void) =>
+      waitFor(() => {
+        settle();
+        check();
+      }),
+    expectAnnounced: async (sentence: string): Promise<void> => {
+      settle();
+      expect(await screen.findByText(sentence)).toBeInTheDocument();
+    },
+    openPanel: (panel: PanelId, name?: string): Promise<HTMLElement> => {
+      act(() => actions.openPanel(panel));
+      return screen.findByRole('dialog', name === undefined ? {} : { name });
     },
   };
 }

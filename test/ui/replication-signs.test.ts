@@ -18,15 +18,14 @@ import { withReplication } from '../../src/ui/page/map/replication-signs.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { sideName } from '../../src/ui/text/sides.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { runOf } from '../engine/runs.ts';
+import { runOf, simulated } from '../engine/runs.ts';
 
 const NOW = 6_500_000;
 const cut = (...fibres: string[]): Intervention => ({ kind: 'cut', at: 2_500_000, fibres });
 
 function pageAfter(...interventions: Intervention[]) {
   const run = runOf({ scenario: edge, interventions });
-  const simulation = createSimulation(run);
-  simulation.runUntil(NOW);
+  const simulation = simulated(run, NOW);
   const slice = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
   const state = {

@@ -11,7 +11,13 @@ import { en as proofEn } from '../../src/i18n/proof/en.ts';
 import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
 
+import { ISLAND, ms, pay } from '../engine/runs.ts';
+
 export * from '../engine/runs.ts';
+
+export const CUT = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
+/** Asha and Ravi pay more than the wallet holds, on either side of a partition. */
+export const DOUBLE_SPEND = [CUT, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
 
 export interface ProofCatalogues {
   readonly words: Messages;

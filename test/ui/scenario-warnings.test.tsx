@@ -1,36 +1,31 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { citiesDraft } from '../../src/store/editor/draft.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { openEditorPanel } from './editor-harness.tsx';
-import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 60_000 };
+import { renderFreePlay } from './render-app.tsx';
+import { get } from './user.ts';
 
 it('warns about a link latency faster than light but still runs the scenario', async () => {
-  const house = await renderApp({ free: true });
-  house.settle();
+  const house = await renderFreePlay();
   const draft = citiesDraft();
   const [first, second] = draft.fibres;
   first!.latency = { kind: 'constant', micros: 15 };
   second!.latency = { kind: 'constant', micros: 12 };
-  const { actions } = house.theatre.app;
   const bytes = new TextEncoder().encode(`// by hand\n${JSON.stringify(draft)}`);
   await act(() =>
-    actions.openTextFile({ size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) }),
+    house.actions.openTextFile({
+      size: bytes.length,
+      arrayBuffer: () => Promise.resolve(bytes.buffer),
+    }),
   );
   house.until(({ scenario }) => scenario.name === draft.name);
-  const said = await screen.findByText(
-    /takes at least 5\.6.ms one way in fibre; is it 15.ms\?/,
-    {},
-    SOON,
-  );
+  const said = await screen.findByText(/takes at least 5\.6.ms one way in fibre; is it 15.ms\?/);
   expect(said).toHaveTextContent(/^Mumbai–Delhi, 1,1\d\d.km, .* “Own system” marks it, and 1 more/);
 
   const panel = await openEditorPanel(house);
   expect(within(panel).getByText(en.runs)).toBeVisible();
-  expect(within(panel).getByRole('button', { name: en.run })).toBeEnabled();
+  expect(get.button(en.run, panel)).toBeEnabled();
   const odd = within(panel).getByRole('list', { name: en.wrong });
   fireEvent.click(within(odd).getAllByRole('button')[0]!);
   const field = within(panel).getByLabelText(en.fields.micros);

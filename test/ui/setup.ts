@@ -1,12 +1,19 @@
 import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
-import { cleanup } from '@testing-library/react';
+import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
+
+// Generous, because lazy chunks load slowly on a busy machine.
+configure({ asyncUtilTimeout: 60_000 });
 
 // Preloads the panels, as the real page does after the first interaction.
 beforeAll(() => fetchPanels('en'));
 afterEach(cleanup);
+// The test DOM has no pointer capture.
+if (typeof Element !== 'undefined' && !('setPointerCapture' in Element.prototype)) {
+  Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
+}
 // Finishes pending dynamic imports so that the next test file sees fully loaded modules.
 afterAll(() => vi.dynamicImportSettled());
 

@@ -6,45 +6,34 @@ import type { LinkContent } from '../../src/share/link.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND } from './runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because lazy chunks load slowly on a busy machine. */
-const SOON = { timeout: 60_000 };
+import { click, download, find, get } from './user.ts';
 
 const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
 it('a run too large for a link can be saved as a file and reopened unchanged', async () => {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
   house.until(({ scenario }) => scenario.name === 'long');
   actions.cut(ISLAND);
   house.until(({ run }) => run.interventions.length === 1);
   const { run } = house.state();
 
-  const blobs: Blob[] = [];
-  const create = vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
-    blobs.push(blob as Blob);
-    return 'blob:here';
-  });
-  fireEvent.click(screen.getByRole('button', { name: 'Share' }));
-  const dialog = screen.getByRole('dialog', { name: 'Share this moment' });
+  click('Share');
+  const dialog = get.dialog('Share this moment');
   expect(dialog).toHaveTextContent('This run is too large for a link. Send it as a file');
   expect(house.state().notice).toBeNull();
-  fireEvent.click(within(dialog).getByRole('button', { name: 'Save the run as a file' }));
-  await vi.waitFor(() => expect(blobs.length).toBe(1));
-  create.mockRestore();
+  const file = await download(get.button('Save the run as a file', dialog));
 
   actions.startAgain();
   house.until((state) => state.run.interventions.length === 0);
-  await actions.openTextFile(blobs[0]!);
+  await actions.openTextFile(file);
   house.until((state) => state.run.interventions.length === 1);
   expect(house.state().run).toEqual(run);
 });
 
-const shareButton = () => screen.getByRole('button', { name: 'Share' });
+const shareButton = () => get.button('Share');
 
 function currentLink(): LinkContent {
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
@@ -55,7 +44,7 @@ function currentLink(): LinkContent {
 
 async function playing(): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
-  house.theatre.app.actions.setSpeed(1);
+  house.actions.setSpeed(1);
   house.until(({ slice }) => slice.time > 5_000_000);
   return house;
 }
@@ -72,8 +61,8 @@ it('the Share panel encodes every option in the link', async () => {
   fireEvent.change(screen.getByRole('textbox', { name: 'Title, if you like' }), {
     target: { value: 'Who pays twice?' },
   });
-  fireEvent.click(screen.getByRole('radio', { name: 'only play and compare' }));
-  fireEvent.click(screen.getByRole('radio', { name: /^3\ss earlier$/ }));
+  fireEvent.click(get.radio('only play and compare'));
+  fireEvent.click(get.radio(/^3\ss earlier$/));
   expect(screen.getByRole('checkbox', { name: 'Plays at once' })).toBeChecked();
   fireEvent.click(screen.getByRole('checkbox', { name: 'In my language' }));
   expect(currentLink()).toMatchObject({
@@ -89,30 +78,29 @@ it('the Share panel encodes every option in the link', async () => {
     /^<iframe src="[^"]*\?embed#1\.[\w-]+" title="Who pays twice\?" .*<\/iframe>$/,
   );
 
-  fireEvent.click(screen.getByRole('button', { name: 'Close' }));
+  click('Close');
   house.until((state) => state.playhead > playhead);
 });
 
 it('a locked link shows its title and blocks interventions until “Make my own copy” is clicked', async () => {
   const house = await playing();
-  const { actions } = house.theatre.app;
-  const { fragment } = actions.link({ title: 'Only <b>look</b>', lock: 'play' });
-  actions.openLink(fragment);
+  const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
+  house.actions.openLink(fragment);
   house.settle();
-  const banner = await screen.findByRole('complementary', { name: 'This link' }, SOON);
+  const banner = await screen.findByRole('complementary', { name: 'This link' });
   expect(banner).toHaveTextContent('Only <b>look</b>');
-  fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
-  expect(await screen.findByText(/Press “Make my own copy” to change it/, {}, SOON)).toBeVisible();
+  click(/^Asha.*pay/i);
+  expect(await screen.findByText(/Press “Make my own copy” to change it/)).toBeVisible();
   expect(house.state().run.interventions).toEqual([]);
   expect(document.querySelector('.caption')).toHaveTextContent(
     /^Every replica can reach every other\.$/,
   );
-  fireEvent.click(within(banner).getByRole('button', { name: 'Compare the modes' }));
+  click('Compare the modes', banner);
   house.until(({ comparedRuns }) => comparedRuns.length > 0);
-  actions.compare([]);
+  house.actions.compare([]);
   house.until(({ comparedRuns }) => comparedRuns.length === 0);
-  fireEvent.click(within(banner).getByRole('button', { name: 'Make my own copy' }));
-  fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
+  click('Make my own copy', banner);
+  click(/^Asha.*pay/i);
   house.until(({ run }) => run.interventions.length === 1);
   expect(banner).toHaveTextContent('Only <b>look</b>');
 });
@@ -122,30 +110,29 @@ it('shows a QR code and warns when the link may be too long to scan', async () =
   onTestFinished(() => address.mockRestore());
   const house = await playing();
   fireEvent.click(shareButton());
-  fireEvent.click(screen.getByRole('button', { name: 'QR code' }));
-  const code = await screen.findByRole('dialog', { name: 'QR code of this link' }, SOON);
+  click('QR code');
+  const code = await find.dialog('QR code of this link');
   expect(within(code).getByRole('img')).toHaveAttribute(
     'src',
     expect.stringMatching(/^data:image/),
   );
   expect(code).toHaveTextContent('Point a phone’s camera at it.');
-  fireEvent.click(within(code).getByRole('button', { name: 'Close' }));
+  click('Close', code);
   expect(screen.queryByRole('dialog', { name: 'QR code of this link' })).toBeNull();
-  fireEvent.click(screen.getByRole('button', { name: 'Close' }));
+  click('Close');
 
   // A custom scenario is embedded in full, which makes the link long.
-  house.theatre.app.actions.openFile(JSON.stringify({ ...mumbai, name: 'own', duration: 7 }));
-  house.until(({ scenario }) => scenario.name === 'own');
-  house.settle();
+  house.actions.openFile(JSON.stringify({ ...mumbai, name: 'own', duration: 7 }));
+  house.settleAfter(({ scenario }) => scenario.name === 'own');
   fireEvent.click(shareButton());
-  fireEvent.click(screen.getByRole('button', { name: 'QR code' }));
-  const dense = await screen.findByRole('dialog', { name: 'QR code of this link' }, SOON);
+  click('QR code');
+  const dense = await find.dialog('QR code of this link');
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
 it('includes other branches in the link by default only while one is being compared', async () => {
   const house = await playing();
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   actions.cut(ISLAND);
   house.settle();
   actions.look(3_000_000);
@@ -205,7 +192,7 @@ it('without the Clipboard API, copies via execCommand, or selects the link for m
   };
   stubBrowserApis({ clipboard: undefined, execCommand });
   fireEvent.click(shareButton());
-  const button = screen.getByRole('button', { name: 'Copy the link' });
+  const button = get.button('Copy the link');
   button.focus();
   fireEvent.click(button);
   expect(await screen.findByText('Copied.')).toBeVisible();
@@ -224,7 +211,7 @@ it('selects the link for copying if sharing is not allowed, but not if the user 
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));
   stubBrowserApis({ share });
   fireEvent.click(shareButton());
-  const button = screen.getByRole('button', { name: 'Send …' });
+  const button = get.button('Send …');
   button.focus();
   await act(async () => fireEvent.click(button));
   expect(share).toHaveBeenCalledWith(expect.objectContaining({ url: linkField().value }));

@@ -39,13 +39,12 @@ describe('the sides of a partition', () => {
 
 it('the answered-requests table keeps its per-city rows during a partition', async () => {
   const house = await renderApp({ free: true });
-  const { actions } = house.theatre.app;
-  actions.openStage('india');
+  house.actions.openStage('india');
   house.until(({ scenario }) => scenario.name === 'india');
   const names = (): string[] => answeredRows(en, house.state()).map(({ name }) => name);
   const before = names();
   expect(before.length).toBeGreaterThan(1);
-  actions.cut(india.cuts[0]!.fibres);
+  house.actions.cut(india.cuts[0]!.fibres);
   house.until(({ slice }) => slice.groups.length > 1);
   expect(names()).toEqual(before);
 });

@@ -1,16 +1,13 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { ms } from '../engine/runs.ts';
 import { pays, reads, triangle } from '../engine/small.ts';
-import { renderApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { renderFreePlay } from './render-app.tsx';
 
 async function played(timeline: Intervention[]) {
-  const house = await renderApp({ free: true });
-  house.settle();
-  house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { timeline })));
+  const house = await renderFreePlay();
+  house.actions.openFile(JSON.stringify(triangle({}, { timeline })));
   house.until(({ scenario, slice }) => scenario.name === 'triangle' && slice.time > ms(1500));
   return house;
 }
@@ -18,7 +15,7 @@ async function played(timeline: Intervention[]) {
 test('shows one notice for requests that were skipped because their client was busy', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east'), reads(1001.5, 'east')]);
   const said = /^2 requests were skipped\. The first: east, at 1\.001.s\. A client waits/i;
-  expect(await screen.findByText(said, {}, { timeout: 60_000 })).toBeVisible();
+  expect(await screen.findByText(said)).toBeVisible();
   fireEvent.click(screen.getByText(said).parentElement!.querySelector('button')!);
   house.until(({ slice }) => slice.time > ms(2500));
   expect(house.theatre.state().notice).toBeNull();
@@ -27,7 +24,7 @@ test('shows one notice for requests that were skipped because their client was b
 test('clears the skipped-requests notice when another file is opened', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east')]);
   expect(house.theatre.state().notice?.key).toBe('skipped');
-  house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { name: 'next' })));
+  house.actions.openFile(JSON.stringify(triangle({}, { name: 'next' })));
   house.until(({ scenario, slice }) => scenario.name === 'next' && slice.time > ms(1500));
   expect(house.theatre.state().notice).toBeNull();
 });

@@ -1,14 +1,11 @@
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
 import { openDiagramHarness } from '../worker/diagram-harness.ts';
 import type { DiagramHarness } from '../worker/diagram-harness.ts';
-import { renderApp, openMenu } from './render-app.tsx';
+import { openMenu, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-const SOON = { timeout: 60_000 };
+import { change, click, find, get, textsOf } from './user.ts';
 
 /** Flushes microtasks until the diagram worker has answered all requests. */
 const flushDiagram = (): Promise<void> =>
@@ -16,7 +13,7 @@ const flushDiagram = (): Promise<void> =>
     for (let i = 0; i < 400; i++) await Promise.resolve();
   });
 const press = async (panel: HTMLElement, name: string | RegExp): Promise<void> => {
-  fireEvent.click(within(panel).getByRole('button', { name }));
+  click(name, panel);
   await flushDiagram();
 };
 
@@ -27,8 +24,7 @@ interface Opened {
 }
 
 async function opened(): Promise<Opened> {
-  const house = await renderApp({ free: true });
-  house.settle();
+  const house = await renderFreePlay();
   fireEvent.keyDown(document.body, { key: 'q' });
   house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome !== null));
   fireEvent.keyDown(document.body, { key: ' ' });
@@ -36,19 +32,15 @@ async function opened(): Promise<Opened> {
   const harness = openDiagramHarness();
   diagramStoreOf(house.theatre.app, harness.open, () => 0);
   openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^Event log/ }));
-  const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
-  fireEvent.click(within(panel).getByRole('button', { name: 'Space-time diagram' }));
-  await within(panel).findByRole('slider', {}, SOON);
+  click(/^Event log/);
+  const panel = await find.dialog('Event log');
+  click('Space-time diagram', panel);
+  await within(panel).findByRole('slider');
   await flushDiagram();
   return { house, loom: harness, panel };
 }
 
-const rows = (panel: HTMLElement): string[] =>
-  within(panel)
-    .getAllByRole('row')
-    .slice(1)
-    .map((row) => row.textContent ?? '');
+const rows = (panel: HTMLElement): string[] => textsOf(within(panel).getAllByRole('row').slice(1));
 
 describe('the space-time diagram', () => {
   it('describes a selected message and traces its causal chain back to the user’s request', async () => {
@@ -70,13 +62,13 @@ describe('the space-time diagram', () => {
     expect(panel).toHaveTextContent(
       /AppendEntries: leader BKC \(term \d\) sends Worli log entry \d/,
     );
-    expect(within(panel).getByRole('button', { name: /^Worli to BKC \d/ })).toBeVisible();
+    expect(get.button(/^Worli to BKC \d/, panel)).toBeVisible();
   });
 
   it('steps through events by keyboard and seeks to one without creating a branch', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
-    fireEvent.change(steps, { target: { value: '3' } });
+    change(steps, '3');
     await flushDiagram();
     const [, at] = /^(\d+\.\d{3})\ss: /.exec(steps.getAttribute('aria-valuetext') ?? '') ?? [];
     const { run, branches, playhead } = house.state();
@@ -93,7 +85,7 @@ describe('the space-time diagram', () => {
 
   it('keeps the last activity in view through a long idle period', async () => {
     const { house, panel } = await opened();
-    act(() => house.theatre.app.actions.setSpeed(10));
+    act(() => house.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
     for (const quiet of [40_000_000, 100_000_000]) {
       house.until(({ playhead }) => playhead > quiet);
@@ -104,8 +96,7 @@ describe('the space-time diagram', () => {
       expect(panel).toHaveTextContent('Nothing was done since');
     }
     fireEvent.keyDown(document.body, { key: 'q' });
-    house.until(({ slice }) => slice.operations.at(-1)?.outcome !== null);
-    house.settle();
+    house.settleAfter(({ slice }) => slice.operations.at(-1)?.outcome !== null);
     await flushDiagram();
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
@@ -113,7 +104,7 @@ describe('the space-time diagram', () => {
   it('keeps a later payment in view after seeking back into the idle period before it', async () => {
     const { house } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
-    act(() => house.theatre.app.actions.setSpeed(10));
+    act(() => house.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
     house.until(({ playhead }) => playhead > 45_000_000);
     fireEvent.keyDown(document.body, { key: 'w' });
@@ -125,7 +116,7 @@ describe('the space-time diagram', () => {
     await flushDiagram();
     const { sight, operations } = store.getState().woven!;
     expect(operations).toHaveLength(2);
-    act(() => house.theatre.app.actions.look(40_000_000));
+    act(() => house.actions.look(40_000_000));
     house.settle();
     await flushDiagram();
     expect(house.state().playhead).toBe(40_000_000);
@@ -156,9 +147,7 @@ describe('the space-time diagram', () => {
     await press(panel, 'Votes');
     expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(false);
     expect(panel).toHaveTextContent(/\d+ messages are hidden: their kind is off/);
-    fireEvent.change(within(panel).getByRole('combobox', { name: 'Whose messages' }), {
-      target: { value: '1' },
-    });
+    change(within(panel).getByRole('combobox', { name: 'Whose messages' }), '1');
     await flushDiagram();
     const messages = rows(panel).filter((row) => / to /.test(row) && /An? |The /.test(row));
     expect(messages.length).toBeGreaterThan(1);
@@ -173,9 +162,8 @@ describe('the space-time diagram', () => {
   it('opens from “See why” with the two conflicting payments highlighted, and Back returns there', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
-    const house = await renderApp({ free: true });
-    house.settle();
-    act(() => house.theatre.app.actions.setMode('ap'));
+    const house = await renderFreePlay();
+    act(() => house.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     fireEvent.keyDown(document.body, { key: '1' });
     house.until(({ slice }) => slice.groups.length === 2);
@@ -187,13 +175,12 @@ describe('the space-time diagram', () => {
       ),
     );
     fireEvent.keyDown(document.body, { key: 'w' });
-    house.until(({ slice }) => slice.violations.length > 0);
-    house.settle();
+    house.settleAfter(({ slice }) => slice.violations.length > 0);
     diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
-    act(() => house.theatre.app.actions.openPanel('why'));
-    fireEvent.click(await screen.findByRole('button', { name: /^Space-time diagram/ }, SOON));
-    const panel = await screen.findByRole('dialog', { name: 'Space-time diagram' }, SOON);
-    await within(panel).findByRole('slider', {}, SOON);
+    act(() => house.actions.openPanel('why'));
+    fireEvent.click(await find.button(/^Space-time diagram/));
+    const panel = await find.dialog('Space-time diagram');
+    await within(panel).findByRole('slider');
     await flushDiagram();
     expect(scrolled).not.toHaveBeenCalled();
     expect(panel).toHaveTextContent(/Ravi’s payment of ₹300: Paid/);
@@ -205,9 +192,9 @@ describe('the space-time diagram', () => {
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();
-    fireEvent.click(within(panel).getByRole('button', { name: 'Back' }));
-    expect(await screen.findByRole('dialog', { name: 'See why' }, SOON)).toBeVisible();
-    expect(screen.getByRole('button', { name: /^Space-time diagram/ })).toHaveFocus();
+    click('Back', panel);
+    expect(await find.dialog('See why')).toBeVisible();
+    expect(get.button(/^Space-time diagram/)).toHaveFocus();
   });
 
   it('restarts its worker after a crash and gives up after the fourth crash', async () => {
@@ -215,7 +202,7 @@ describe('the space-time diagram', () => {
     const { store } = diagramStoreOf(house.theatre.app);
     const { woven: before } = store.getState();
     act(harness.kill);
-    await waitFor(() => expect(store.getState().woven).not.toBe(before), SOON);
+    await waitFor(() => expect(store.getState().woven).not.toBe(before));
     expect(store.getState()).toMatchObject({ failed: false, woven: { sight: before?.sight } });
     expect([harness.opened(), harness.closed()]).toEqual([2, 1]);
     for (let i = 0; i < 3; i++) act(harness.kill);

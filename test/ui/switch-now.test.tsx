@@ -1,5 +1,5 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { totals } from '../../src/ui/panels/export/metrics.ts';
 import { below } from '../../src/ui/panels/export/picture.ts';
@@ -7,11 +7,8 @@ import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import { renderApp, openMenu } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { click, find, get } from './user.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because lazy chunks load slowly on a busy machine. */
-const SOON = { timeout: 60_000 };
 const NOW = 'Switch mid-run';
 
 const switches = (house: RenderedApp): Intervention[] =>
@@ -19,15 +16,14 @@ const switches = (house: RenderedApp): Intervention[] =>
 
 async function switchTo(house: RenderedApp, rule: string): Promise<void> {
   openMenu(house);
-  fireEvent.click(await screen.findByRole('button', { name: /^Switch mode mid-run/ }, SOON));
-  await screen.findByRole('dialog', { name: NOW }, SOON);
-  fireEvent.click(screen.getByRole('button', { name: new RegExp(`^From now on: ${rule}`) }));
-  house.until(({ slice }) => slice.switched !== null);
-  house.settle();
+  fireEvent.click(await find.button(/^Switch mode mid-run/));
+  await find.dialog(NOW);
+  click(new RegExp(`^From now on: ${rule}`));
+  house.settleAfter(({ slice }) => slice.switched !== null);
 }
 
 const selectedMode = (): string | undefined =>
-  within(screen.getByRole('group', { name: /^Mode/ }))
+  within(get.group(/^Mode/))
     .getAllByRole<HTMLInputElement>('radio')
     .find(({ checked }) => checked)
     ?.closest('label')
@@ -43,7 +39,7 @@ it('a mid-run switch changes the mode from that time on, is announced, and can b
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
   expect(house.state().mode).toBe('cp');
   expect(selectedMode()).toMatch(/^AP/);
-  const notice = await screen.findByText('The mode from now on: AP.', {}, SOON);
+  const notice = await screen.findByText('The mode from now on: AP.');
   expect(notice.closest('[role="status"], [aria-live]')).not.toBeNull();
   // Uses the toolbar's Undo, because the toast's button disappears with the toast.
   fireEvent.click(
@@ -51,9 +47,8 @@ it('a mid-run switch changes the mode from that time on, is announced, and can b
   );
   house.settle();
   const undone = 'Undone: the mode switch. As if it never happened.';
-  expect(await screen.findByText(undone, {}, SOON)).toBeInTheDocument();
-  house.until(({ slice }) => slice.switched === null);
-  house.settle();
+  expect(await screen.findByText(undone)).toBeInTheDocument();
+  house.settleAfter(({ slice }) => slice.switched === null);
   expect(switches(house)).toEqual([]);
   expect(selectedMode()).toMatch(/^CP/);
 });
@@ -61,13 +56,13 @@ it('a mid-run switch changes the mode from that time on, is announced, and can b
 it('after a mid-run switch, “About this run” and the exports name the new mode', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
-  const { openPanel } = house.theatre.app.actions;
+  const { openPanel } = house.actions;
   act(() => openPanel('about'));
-  await screen.findByText(/a Raft cluster runs in this page/, {}, SOON);
+  await screen.findByText(/a Raft cluster runs in this page/);
   act(() => openPanel(null));
   await switchTo(house, 'AP');
   act(() => openPanel('about'));
-  await screen.findByText(/a Dynamo-style cluster runs in this page/, {}, SOON);
+  await screen.findByText(/a Dynamo-style cluster runs in this page/);
   const { words } = house;
   const rule = totals({ words, meters, state: house.state() }).find(([name]) => name === 'rule');
   expect(rule).toContain('ap');
@@ -78,8 +73,8 @@ it('a mid-run switch does not carry over to the compared runs', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');
-  fireEvent.click(screen.getByRole('button', { name: house.words.bar.beside }));
-  await screen.findByRole('region', { name: lanes.title }, SOON);
+  click(house.words.bar.beside);
+  await screen.findByRole('region', { name: lanes.title });
   house.settle();
   const modeSelects = screen.getAllByRole<HTMLSelectElement>('combobox', {
     name: /^Mode of system/,
@@ -92,7 +87,7 @@ it('choosing a mode for the whole run removes mid-run switches', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');
-  fireEvent.click(screen.getByRole('radio', { name: /^CP/ }));
+  fireEvent.click(get.radio(/^CP/));
   house.until(({ run, slice }) => run.interventions.length === 0 && slice.switched === null);
   expect(house.state().mode).toBe('cp');
 });

@@ -9,8 +9,6 @@ import { encodeLink } from '../../src/share/link.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { renderApp } from './render-app.tsx';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const tries = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
 const readings = { constructor: { measure: 'moneyCreated' } };
 
@@ -28,7 +26,7 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
 ])('in %s, a link with the system %j names what is left out', async (language, system, text) => {
   const page = await renderApp({ free: true, language });
   const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
-  page.theatre.app.actions.openLink(link.ok ? link.value : '');
+  page.actions.openLink(link.ok ? link.value : '');
   await vi.waitFor(
     () => {
       page.settle();

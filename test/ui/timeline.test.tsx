@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { preload } from '../../src/ui/base/lazy.ts';
 import { loadCatalogues } from '../../src/ui/text/time-kit.ts';
 import { exactMoment } from '../../src/i18n/format.ts';
@@ -8,21 +8,20 @@ import { loadTime } from '../../src/i18n/catalogues.ts';
 import { ISLAND } from '../engine/runs.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { find } from './user.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
 // Preloads the panel so that tests do not wait for its chunk.
 await import('../../src/ui/panels/timeline/time-panel.tsx');
 
 async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
   const house = await renderApp({ free: true, language });
   await preload(loadCatalogues, language);
-  const { actions } = house.theatre.app;
   house.until((state) => state.playhead > 1_500_000);
-  actions.cut(ISLAND);
+  house.actions.cut(ISLAND);
   house.until((state) => state.slice.groups.length === 2);
-  actions.pay('ravi', 300);
+  house.actions.pay('ravi', 300);
   house.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
-  actions.play(false);
+  house.actions.play(false);
   house.settle();
   return house;
 }
@@ -54,7 +53,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     const says = await loadTime(language);
     const user = userEvent.setup();
     await user.keyboard('t');
-    const panel = await screen.findByRole('dialog', { name: says.title });
+    const panel = await find.dialog(says.title);
     const press = async (name: string): Promise<void> => {
       await user.click(await within(panel).findByRole('button', { name }));
       house.settle();
@@ -64,12 +63,9 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     expect(within(panel).getByRole('status').textContent).toContain(
       exactMoment(house.state().playhead),
     );
-    house.theatre.app.actions.repairAll();
+    house.actions.repairAll();
     house.settle();
-    house.theatre.app.actions.play(true);
-    house.until((state) => state.playhead > state.run.interventions[1]!.at + 300_000);
-    house.theatre.app.actions.play(false);
-    house.settle();
+    house.playUntil((state) => state.playhead > state.run.interventions[1]!.at + 300_000);
     const lines = within(panel).getAllByRole('listitem', { current: false });
     expect(lines.length).toBeGreaterThan(0);
     const compare = within(panel)
@@ -95,7 +91,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
 test('an intervention in the past shows a notice about the new branch', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
-  const { actions } = house.theatre.app;
+  const { actions } = house;
   await screen.findByRole('slider', { name: says.slider });
   const before = house.state().run.interventions[0]!.at - 100_000;
   actions.look(before);

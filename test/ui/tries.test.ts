@@ -1,5 +1,4 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   endingOf,
@@ -13,6 +12,7 @@ import { createScreen } from '../../src/ui/base/screen.ts';
 import { filled } from '../../src/ui/base/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
+import { simulated } from './runs.ts';
 
 /**
  * `endings/NAME.ts` holds the expected closing text of a case study's scripted demos, by id. Unlisted demos only
@@ -120,8 +120,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
       expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
       expect({ playing, parked }).toEqual({ playing: false, parked: [] });
 
-      const simulation = createSimulation(run);
-      simulation.runUntil(playhead);
+      const simulation = simulated(run, playhead);
       const text = await loadText(system.scenario.name, 'en');
       const names = readingsForEndings(system, one, text);
       const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));

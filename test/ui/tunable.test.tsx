@@ -1,34 +1,27 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { renderApp, openMenu } from './render-app.tsx';
+import { openMenu, renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-
-vi.setConfig({ testTimeout: 120_000 });
-
-/** Generous timeout, because the panel is lazy-loaded. */
-const SOON = { timeout: 30_000 };
+import { change, click, find, get, textsOf } from './user.ts';
 
 const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
 const numberOf = (name: string): HTMLInputElement =>
   screen.getByRole('spinbutton', { name: `${name}: How many replicas` });
-const click = (name: string | RegExp): void => {
-  fireEvent.click(screen.getByRole('button', { name }));
-};
 const chosen = (group: string): string[] =>
-  within(screen.getByRole('group', { name: group }))
+  within(get.group(group))
     .getAllByRole<HTMLInputElement>('radio')
     .filter(({ checked }) => checked)
     .map((radio) => radio.closest('label')?.textContent ?? '');
 
 async function openTunable(house: RenderedApp): Promise<HTMLElement> {
   house.settle();
-  fireEvent.click(screen.getByRole('radio', { name: /^Tunable/ }));
+  fireEvent.click(get.radio(/^Tunable/));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  fireEvent.click(await screen.findByRole('button', { name: /Settings$/ }, SOON));
-  return screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
+  fireEvent.click(await find.button(/Settings$/));
+  return find.dialog('Quorum settings');
 }
 
 const settingsOf = (house: RenderedApp) =>
@@ -36,13 +29,12 @@ const settingsOf = (house: RenderedApp) =>
 
 describe('the quorum settings panel', () => {
   it('opens from a button shown only under Tunable and explains the quorum overlap', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent(SHARES);
     const copies = within(within(dialog).getByRole('list', { name: 'The replicas' }));
-    expect(copies.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
+    expect(textsOf(copies.getAllByRole('listitem'))).toEqual([
       'Nariman PtNariman Point: in the write quorum',
       'WorliWorli: in the write quorum',
       'BKCBKC: in both quorums: the overlap',
@@ -55,11 +47,10 @@ describe('the quorum settings panel', () => {
   });
 
   it('opens from the menu under CP, and changing a setting switches to Tunable', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     openMenu(house);
     click(/^Quorum settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
+    const dialog = await find.dialog('Quorum settings');
     expect(dialog).toHaveTextContent('The mode now is CP.');
     click('Write quorum (W): How many replicas: One more');
     house.settle();
@@ -72,10 +63,8 @@ describe('the quorum settings panel', () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
-    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '1' } });
-    fireEvent.click(
-      within(screen.getByRole('group', { name: 'Read quorum (R)' })).getByText('ONE'),
-    );
+    change(numberOf('Write quorum (W)'), '1');
+    fireEvent.click(within(get.group('Read quorum (R)')).getByText('ONE'));
     expect(chosen('Write quorum (W)')).toEqual([]);
     expect(chosen('Read quorum (R)')).toEqual(['ONE']);
     expect(settingsOf(house)).toEqual({
@@ -88,7 +77,7 @@ describe('the quorum settings panel', () => {
     );
     expect(dialog).toHaveTextContent('the replicas can diverge');
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
-    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '9' } });
+    change(numberOf('Write quorum (W)'), '9');
     expect(settingsOf(house)['services.main.write']).toBe(1);
     // The scenario updates only when the replay finishes.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
@@ -97,11 +86,10 @@ describe('the quorum settings panel', () => {
 
   it('sets SERIAL for reads and writes together, with a strict quorum, and leaves it together', async () => {
     const house = await renderApp({ free: true });
-    const { actions } = house.theatre.app;
-    act(() => actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
+    act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
-    act(() => actions.openPanel('tunable'));
-    const writes = within(await screen.findByRole('group', { name: 'Write quorum (W)' }, SOON));
+    act(() => house.actions.openPanel('tunable'));
+    const writes = within(await screen.findByRole('group', { name: 'Write quorum (W)' }));
     const levels = () =>
       Object.fromEntries(
         house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
@@ -121,9 +109,9 @@ describe('the quorum settings panel', () => {
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
-    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
+    change(numberOf('Write quorum (W)'), '4');
     const n = screen.getByRole('spinbutton', { name: 'Replicas (N)' });
-    fireEvent.change(n, { target: { value: '3' } });
+    change(n, '3');
     expect(settingsOf(house)).toEqual({
       'services.main.dynamo.n': 3,
       'services.main.write': 3,
@@ -136,9 +124,8 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
     // Another mode keeps N but uses its own R and W.
-    house.until(({ rewinding }) => !rewinding);
-    house.settle();
-    act(() => house.theatre.app.actions.setMode('ap'));
+    house.settleAfter(({ rewinding }) => !rewinding);
+    act(() => house.actions.setMode('ap'));
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });
     click('Reset to the mode’s defaults');
     expect(settingsOf(house)).toEqual({});
@@ -149,22 +136,22 @@ describe('the quorum settings panel', () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
-    act(() => house.theatre.app.actions.tune([{ path: 'asShipped', value: true }]));
+    act(() => house.actions.tune([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
-    fireEvent.click(within(dialog).getByRole('radio', { name: /^Every 2/ }));
+    fireEvent.click(get.radio(/^Every 2/, dialog));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
   });
 
   it('sets the replica count per region in a multi-region scenario', async () => {
     const house = await renderApp({ free: true });
-    act(() => house.theatre.app.actions.openStage('india'));
+    act(() => house.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
     const n = screen.getByRole('spinbutton', { name: 'Replicas per region' });
     expect(n).toHaveValue(3);
-    fireEvent.change(n, { target: { value: '2' } });
+    change(n, '2');
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.perRegion': 2 });
     expect(
       within(screen.getByRole('list', { name: 'The replicas' })).getAllByRole('listitem'),
@@ -174,9 +161,7 @@ describe('the quorum settings panel', () => {
   it('applies every click of a rapid sequence on a stepper', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
-    const more = screen.getByRole('button', {
-      name: 'Read quorum (R): How many replicas: One more',
-    });
+    const more = get.button('Read quorum (R): How many replicas: One more');
     act(() => {
       more.click();
       more.click();
@@ -188,18 +173,16 @@ describe('the quorum settings panel', () => {
   it('can change each advanced setting and reset them all', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
-    expect(screen.getByRole('button', { name: 'Reset to the mode’s defaults' })).toBeDisabled();
+    expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
     fireEvent.click(screen.getByText('Sloppy quorum, repair and timeouts'));
-    fireEvent.click(screen.getByRole('radio', { name: /^Sloppy quorum/ }));
+    fireEvent.click(get.radio(/^Sloppy quorum/));
     expect(screen.getByText(/there is no fallback/)).toBeVisible();
-    fireEvent.click(screen.getByRole('radio', { name: /Async: answer, then repair/ }));
-    fireEvent.click(screen.getByRole('radio', { name: 'Never' }));
+    fireEvent.click(get.radio(/Async: answer, then repair/));
+    fireEvent.click(get.radio('Never'));
     fireEvent.click(screen.getByRole('checkbox', { name: /Hinted handoff/ }));
-    fireEvent.click(screen.getByRole('radio', { name: 'The client’s' }));
+    fireEvent.click(get.radio('The client’s'));
     expect(screen.getByText(/a write from a slow clock can lose to an older value/)).toBeVisible();
-    fireEvent.change(screen.getByRole('combobox', { name: /^Timeout/ }), {
-      target: { value: '250000' },
-    });
+    change(screen.getByRole('combobox', { name: /^Timeout/ }), '250000');
     click('Retries: One more');
     const set = {
       'services.main.quorum': 'sloppy',
@@ -225,13 +208,13 @@ describe('a run with custom quorums', () => {
   it('replays the same interventions under the new quorums and stores them in the link', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
-    house.theatre.app.actions.cut(mumbai.cuts[0]!.fibres);
+    house.actions.cut(mumbai.cuts[0]!.fibres);
     house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
-    house.theatre.app.actions.pay('asha', 400);
+    house.actions.pay('asha', 400);
     house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'failed'));
     const { interventions } = house.state().run;
-    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '2' } });
-    fireEvent.change(numberOf('Read quorum (R)'), { target: { value: '2' } });
+    change(numberOf('Write quorum (W)'), '2');
+    change(numberOf('Read quorum (R)'), '2');
     house.until(({ slice, rewinding }) => !rewinding && slice.operations[0]?.outcome === 'ok');
     expect(house.state().run.interventions).toEqual(interventions);
     house.theatre.app.save();
@@ -242,32 +225,28 @@ describe('a run with custom quorums', () => {
   it('drops its quorum settings under another mode and restores them under Tunable', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
-    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
-    house.until(({ rewinding }) => !rewinding);
-    house.settle();
-    act(() => house.theatre.app.actions.setMode('ap'));
-    house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
-    house.settle();
+    change(numberOf('Write quorum (W)'), '4');
+    house.settleAfter(({ rewinding }) => !rewinding);
+    act(() => house.actions.setMode('ap'));
+    house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     expect(settingsOf(house)).toEqual({});
-    act(() => house.theatre.app.actions.setMode('tunable'));
+    act(() => house.actions.setMode('tunable'));
     house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
   it('warns when a service’s own consistency level overrides AP', async () => {
-    const house = await renderApp({ free: true });
-    house.settle();
+    const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
-      house.theatre.app.actions.openFile(JSON.stringify({ ...mumbai, services: { main } }));
+      house.actions.openFile(JSON.stringify({ ...mumbai, services: { main } }));
     });
     house.settle();
     expect(
       screen.getByText(/own numbers override this mode\. write 5 of 5, read 1 of 5/i),
     ).toBeVisible();
-    act(() => house.theatre.app.actions.cut(mumbai.cuts[0]!.fibres));
-    house.until(({ slice }) => slice.groups.length === 2);
-    house.settle();
+    act(() => house.actions.cut(mumbai.cuts[0]!.fibres));
+    house.settleAfter(({ slice }) => slice.groups.length === 2);
     expect(screen.queryByText(/Every side answers alone/)).toBeNull();
     expect(house.state().slice.groups.map(({ statement }) => statement)).toEqual([
       'only-checks',
@@ -275,7 +254,7 @@ describe('a run with custom quorums', () => {
     ]);
     openMenu(house);
     click(/^Quorum settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
+    const dialog = await find.dialog('Quorum settings');
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
@@ -292,7 +271,7 @@ describe('a run with custom quorums', () => {
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
     house.until(({ slice }) => slice.violations.length > 0);
     expect(house.state().slice.violations.map(({ kind }) => kind)).toEqual(['backwards']);
-    expect(screen.getByRole('region', { name: 'Live metrics' })).toHaveTextContent(
+    expect(get.region('Live metrics')).toHaveTextContent(
       'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
     );
   });

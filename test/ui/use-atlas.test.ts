@@ -9,7 +9,7 @@ const india = (mode: Mode) => createSimulation(runOf({ scenario: 'india', mode }
 
 test('the map geometry is reused across mode changes and rebuilt when the links change', async () => {
   const { result, rerender } = renderHook(useAtlas, { initialProps: india('cp') });
-  await waitFor(() => expect(result.current.id).toBe('india'), { timeout: 60_000 });
+  await waitFor(() => expect(result.current.id).toBe('india'));
   const atlas = result.current;
   const other = india('ap');
   rerender(other);

@@ -1,3 +1,4 @@
+import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -28,6 +29,7 @@ async function settled(): Promise<void> {
 }
 
 export async function axeViolations(page: Page): Promise<string[]> {
+  await injectAxe(page);
   const found: string[] = [];
   for (const [colorScheme, runOnly] of AXE_PASSES) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -54,8 +56,13 @@ export async function axeViolations(page: Page): Promise<string[]> {
   return found;
 }
 
-/** Injects axe into the page. Call once per page load. */
+export async function expectAccessible(page: Page): Promise<void> {
+  expect(await axeViolations(page)).toEqual([]);
+}
+
+/** Injects axe into the page, unless it is there. */
 export async function injectAxe(page: Page): Promise<void> {
+  if (await page.evaluate(() => 'axe' in globalThis)) return;
   // Use `evaluate`, which runs through the debugger: the page's CSP would block a script tag.
   await page.evaluate(readFileSync(AXE, 'utf8'));
 }

@@ -154,6 +154,11 @@ export async function chooseLanguage({ page }: On, language: Language): Promise<
 export const rowOf = (on: On, title: string): Locator =>
   panel(on).getByRole('button', { name: new RegExp(`^${title}`) });
 
+export async function openFromMenu(on: On, title: string): Promise<void> {
+  await openMenu(on);
+  await rowOf(on, title).click();
+}
+
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
 /** Makes free play in this tab start without traffic, as if the user had chosen Off. */
@@ -175,4 +180,13 @@ export async function skip(on: Visit, options: { readonly traffic?: boolean } = 
     await button(on, on.words.buttons.skip).first().click();
     await expect(button(on, on.words.bar.more)).toBeVisible({ timeout: 1000 });
   }).toPass();
+}
+
+export async function freePlay(
+  page: Page,
+  options: { readonly traffic?: boolean } = {},
+): Promise<Visit> {
+  const on = await visit(page);
+  await skip(on, options);
+  return on;
 }

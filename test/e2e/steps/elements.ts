@@ -1,0 +1,21 @@
+/** Locators that need no catalogue, and what can be read from an element. */
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+
+export const dialog = (page: Page): Locator => page.getByRole('dialog');
+
+export const sign = (page: Page, host: string): Locator =>
+  page.locator(`.map-sign[data-host="${host}"]`);
+
+export async function boxOf(part: Locator) {
+  const box = await part.boundingBox();
+  if (!box) throw new Error('it is not shown');
+  return { left: box.x, top: box.y, right: box.x + box.width, bottom: box.y + box.height };
+}
+
+/** Clicks the button, and returns the file that it saves. */
+export async function download(button: Locator): Promise<Buffer> {
+  const saving = button.page().waitForEvent('download');
+  await button.click();
+  return readFileSync(await (await saving).path());
+}

@@ -1,0 +1,55 @@
+/** What a user sees and does. Queries search the whole page unless they are given a `scope`. */
+import { fireEvent, screen, within } from '@testing-library/react';
+import { expect, vi } from 'vitest';
+
+type Name = string | RegExp;
+
+const byRole =
+  (role: string) =>
+  (name: Name, scope: HTMLElement = document.body): HTMLElement =>
+    within(scope).getByRole(role, { name });
+
+/** Queries by role and accessible name. */
+export const get = {
+  button: byRole('button'),
+  dialog: byRole('dialog'),
+  group: byRole('group'),
+  radio: byRole('radio'),
+  region: byRole('region'),
+  row: byRole('row'),
+  table: byRole('table'),
+};
+
+export const find = {
+  button: (name: Name) => screen.findByRole('button', { name }),
+  dialog: (name: Name) => screen.findByRole('dialog', { name }),
+};
+
+export function click(name: Name, scope?: HTMLElement): void {
+  fireEvent.click(get.button(name, scope));
+}
+
+export function press(key: string, target: Element = document.body): void {
+  fireEvent.keyDown(target, { key });
+}
+
+export function change(field: Element, value: string | number): void {
+  fireEvent.change(field, { target: { value } });
+}
+
+/** Presses the button, and returns the one file that it saves. */
+export async function download(button: HTMLElement): Promise<Blob> {
+  const create = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:here');
+  fireEvent.click(button);
+  await vi.waitFor(() => expect(create).toHaveBeenCalledOnce());
+  const file = create.mock.lastCall![0] as Blob;
+  create.mockRestore();
+  return file;
+}
+
+export const textsOf = (elements: Iterable<Element>): string[] =>
+  Array.from(elements, ({ textContent }) => textContent);
+
+/** The text of each element with that role. */
+export const textsByRole = (role: string, scope: HTMLElement): string[] =>
+  textsOf(within(scope).getAllByRole(role));
