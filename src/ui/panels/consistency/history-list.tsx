@@ -74,12 +74,7 @@ function Row({ history }: { readonly history: JudgedHistory }) {
   const { judged, place } = history;
   const button = useLostFocus<HTMLButtonElement>(judge.store.getState().left === place);
   return (
-    <RowButton
-      ref={button}
-
-      data-place={place}
-      onClick={() => judge.choose(place)}
-    >
+    <RowButton ref={button} data-place={place} onClick={() => judge.choose(place)}>
       <b>{judged.id}</b>
       <small>
         {judged.kind === 'history' &&

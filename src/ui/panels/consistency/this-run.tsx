@@ -30,7 +30,6 @@ export function ThisRun() {
         {FORMATS.map((format) => (
           <QuietButton
             key={format}
-
             onClick={() => write(format, (file) => saveFile(file.name, file))}
           >
             {text.save[format]}

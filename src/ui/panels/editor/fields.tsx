@@ -122,7 +122,6 @@ export function NumberField({
       type="number"
       step="any"
       inputMode="decimal"
-
       required={!optional}
       value={goesOn ? typed : now}
       onChange={({ target }) => {

@@ -64,7 +64,6 @@ function Messages({
         {actions.map(({ label, act }) => (
           <ToggleButton
             key={label}
-
             className="break-deed"
             aria-disabled={!flight}
             data-idle={flight ? undefined : ''}

@@ -47,7 +47,6 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
         {PARTS.map((part) => (
           <ToggleButton
             key={part}
-
             aria-pressed={part === aim.part}
             onClick={() => screen.setState({ aim: { ...aim, part } })}
           >

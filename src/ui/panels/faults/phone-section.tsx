@@ -31,7 +31,6 @@ export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanel
           {serving.map((host) => (
             <ToggleButton
               key={host}
-
               aria-pressed={host === uses}
               onClick={() => intervene({ kind: 'move', client: client.id, host })}
             >

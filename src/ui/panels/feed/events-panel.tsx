@@ -33,7 +33,6 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
         {VIEWS.map((view) => (
           <ToggleButton
             key={view}
-
             aria-pressed={drawn === (view === 'space-time')}
             onClick={() => show(view)}
           >

@@ -95,12 +95,7 @@ function Filters(props: {
     <fieldset className="feed-filters">
       <legend className="sr-only">{feed.show}</legend>
       {FEED_KINDS.map((kind) => (
-        <ToggleButton
-          key={kind}
-
-          aria-pressed={kinds.has(kind)}
-          onClick={() => toggle(kind)}
-        >
+        <ToggleButton key={kind} aria-pressed={kinds.has(kind)} onClick={() => toggle(kind)}>
           <KindIcon kind={kind} />
           {feed.kinds[kind]}
         </ToggleButton>

@@ -66,7 +66,6 @@ function ReplicaPicker({
       {replicas.map(({ host }, index) => (
         <ToggleButton
           key={host}
-
           aria-pressed={index === self}
           onClick={() => actions.inspect(host)}
         >

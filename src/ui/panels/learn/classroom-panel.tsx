@@ -51,11 +51,7 @@ export function ClassroomPanel() {
       <div className="panel-buttons learn-buttons">
         <Button onClick={start}>{text.start}</Button>
         {[false, true].map((forTeacher) => (
-          <QuietButton
-            key={String(forTeacher)}
-
-            onClick={() => setPrinted({ forTeacher })}
-          >
+          <QuietButton key={String(forTeacher)} onClick={() => setPrinted({ forTeacher })}>
             {forTeacher ? text.printOwn : text.print}
           </QuietButton>
         ))}

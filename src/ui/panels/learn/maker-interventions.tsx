@@ -56,7 +56,6 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
       {suggestions.map((suggestion, index) => (
         <QuietButton
           key={index}
-
           disabled={!changes(suggestion) || at + SHORTEST_END > RUN_END}
           onClick={() => show([...run.interventions, { ...suggestion, at }], at + SHORTEST_END)}
         >

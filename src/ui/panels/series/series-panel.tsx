@@ -95,7 +95,6 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
             cells: [
               <NumberButton
                 key="seek"
-
                 title={text.table.seek}
                 onClick={() => look(Math.min(second.at + SECOND - 1, metrics.time))}
               >

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { traceFile } from '../../../store/jobs/trace-file.ts';
-import type { TraceFormat, Diagram } from '../../../store/jobs/diagram-store.ts';
+import type { TraceFormat } from '../../../store/jobs/diagram-store.ts';
 import { personName } from '../../../i18n/names.ts';
 import { saveFile } from '../../base/save-file.ts';
 import { useShell } from '../../base/context.ts';
 import { QuietButton } from '../../base/buttons.tsx';
-import type { DiagramTextContext } from './text-context.ts';
+import type { DiagramProps, DiagramTextContext } from './text-context.ts';
 
 /** Maps host and client ids to display names, so that an exported trace is readable by itself. */
 function idNames({
@@ -21,13 +21,7 @@ function idNames({
 
 const FORMATS = ['json', 'log'] as const satisfies readonly TraceFormat[];
 
-export function Save({
-  tongue: context,
-  woven: diagram,
-}: {
-  readonly tongue: DiagramTextContext;
-  readonly woven: Diagram;
-}) {
+export function Save({ tongue: context, woven: diagram }: DiagramProps) {
   const { app } = useShell();
   const { save } = context.says;
   const [writing, setWriting] = useState(false);
@@ -46,12 +40,7 @@ export function Save({
       <p className="second">{save.means}</p>
       <div className="panel-buttons">
         {FORMATS.map((format) => (
-          <QuietButton
-            key={format}
-
-            disabled={writing}
-            onClick={write(format)}
-          >
+          <QuietButton key={format} disabled={writing} onClick={write(format)}>
             {save[format]}
           </QuietButton>
         ))}

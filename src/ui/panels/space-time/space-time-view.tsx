@@ -9,7 +9,7 @@ import {
   lastScene,
   diagramStoreOf,
 } from '../../../store/jobs/diagram-store.ts';
-import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
+import type { DiagramStore } from '../../../store/jobs/diagram-store.ts';
 import { loadInside, loadSpaceTime } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { focusOf } from '../../../store/run/focus.ts';
@@ -26,7 +26,7 @@ import { DiagramViewport, useDiagramPanZoom } from './viewport.tsx';
 import { MarkTable } from './table.tsx';
 import { SelectedMarkDetails } from './selection-details.tsx';
 import { endName } from './text-context.ts';
-import type { DiagramTextContext } from './text-context.ts';
+import type { ControlProps, DiagramProps, DiagramTextContext } from './text-context.ts';
 import './space-time.css';
 
 const loadWords = async (language: Language) => {
@@ -137,13 +137,7 @@ function Tools(props: {
 
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'];
 
-function Filters({
-  tongue: context,
-  weave: diagramStore,
-}: {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
-}) {
+function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
   const { says: text, scenario } = context;
   const [kinds, line, folded, operation] = useStore(
     diagramStore.store,
@@ -162,12 +156,7 @@ function Filters({
     <fieldset className="st-filters">
       <legend>{text.show}</legend>
       {KINDS.map((kind) => (
-        <ToggleButton
-          key={kind}
-
-          aria-pressed={kinds.includes(kind)}
-          onClick={() => toggle(kind)}
-        >
+        <ToggleButton key={kind} aria-pressed={kinds.includes(kind)} onClick={() => toggle(kind)}>
           {text.kinds[kind]}
         </ToggleButton>
       ))}
@@ -193,24 +182,14 @@ function Filters({
 }
 
 /** Explains why the diagram is standing still although it is set to scroll with playback. */
-function IdleHint(props: {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
-  readonly woven: Diagram;
-}) {
+function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);
   const still = useApp((state) => lastScene(state) === until);
   return follows && still && <p className="second">{props.tongue.says.since}</p>;
 }
 
-function LeftOutLine({
-  tongue: context,
-  woven: diagram,
-}: {
-  readonly tongue: DiagramTextContext;
-  readonly woven: Diagram;
-}) {
+function LeftOutLine({ tongue: context, woven: diagram }: DiagramProps) {
   const { leftOut: text } = context.says;
   const { leftOut } = diagram;
   const kinds = ['people', 'kinds', 'folded', 'many'] as const;

@@ -1,18 +1,13 @@
 import { useMemo, useState } from 'react';
-import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { LinkButton } from '../../base/buttons.tsx';
 import { selectionKey, diagramMarks } from './marks.ts';
-import type { DiagramTextContext } from './text-context.ts';
+import type { ControlProps, DiagramProps } from './text-context.ts';
 
 /** Rows shown per page. A run with many clients has hundreds of operations and messages. */
 const PAGE = 50;
 
-export function MarkTable(props: {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
-  readonly woven: Diagram;
-}) {
+export function MarkTable(props: ControlProps & DiagramProps) {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;
   const marks = useMemo(() => diagramMarks(context, diagram).toReversed(), [context, diagram]);

@@ -2,6 +2,7 @@ import type { OperationRecord } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import type { SpaceTimeMessages } from '../../../i18n/space-time/en.ts';
 import { personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
+import type { Diagram, DiagramStore } from '../../../store/jobs/diagram-store.ts';
 import { operationName } from '../../text/parts.ts';
 import type { TextContext as Feed } from '../../text/parts.ts';
 
@@ -54,4 +55,16 @@ export function operationNamesByIds(
 ): string {
   const names = [...new Set(ids.map((id) => operationNameById(context, operations, id)))];
   return names.length === 0 ? context.says.says.nothing : list(names, context.words.and);
+}
+
+/** Props of a part that changes what the diagram shows. */
+export interface ControlProps {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+}
+
+/** Props of a part that reads the diagram. */
+export interface DiagramProps {
+  readonly tongue: DiagramTextContext;
+  readonly woven: Diagram;
 }

@@ -6,7 +6,6 @@ import type {
   DiagramSelection,
   DiagramStore,
   DiagramStoreState,
-  Diagram,
 } from '../../../store/jobs/diagram-store.ts';
 import { bandsOf } from '../charts/bands.ts';
 import { useApp, useShell } from '../../base/context.ts';
@@ -25,7 +24,7 @@ import {
 import type { DiagramMark, DiagramLayout, DiagramSize } from './marks.ts';
 import { DiagramSvg } from './diagram-svg.tsx';
 import type { FaultStrip } from './diagram-svg.tsx';
-import type { DiagramTextContext } from './text-context.ts';
+import type { ControlProps, DiagramProps } from './text-context.ts';
 import { useGestures } from './use-gestures.ts';
 import { zoomDiagramWindow } from './zoom.ts';
 import { useMeasured, widthAndFontSize } from '../../base/use-measured.ts';
@@ -37,12 +36,7 @@ const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 const REACH = { fine: 14, coarse: 26 } as const;
 
 /** `weave` is the diagram's store; `woven` is the diagram currently shown. */
-export function DiagramViewport(props: {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
-  readonly woven: Diagram;
-  readonly wide: boolean;
-}) {
+export function DiagramViewport(props: ControlProps & DiagramProps & { readonly wide: boolean }) {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;
   const place = useRef<HTMLDivElement>(null);
@@ -101,9 +95,7 @@ function MarkSlider({
   woven: diagram,
   marks,
   onChoose,
-}: {
-  readonly tongue: DiagramTextContext;
-  readonly woven: Diagram;
+}: DiagramProps & {
   readonly marks: readonly DiagramMark[];
   readonly onChoose: (chosen: DiagramSelection) => void;
 }) {

@@ -37,7 +37,6 @@ export function SwitchPanel() {
       {MODES.filter((mode) => mode !== now).map((mode) => (
         <RowButton
           key={mode}
-
           className="switch-to"
           disabled={obstacleTo(mode) !== null}
           onClick={() => choose(mode)}
