@@ -4,7 +4,7 @@ import type { DynamoInspection, Mode, RaftInspection, Simulation } from '../../s
 import { inspectDynamo } from '../../src/engine/protocol/dynamo/inspect.ts';
 import { inspectRaft } from '../../src/engine/protocol/raft/inspect.ts';
 import * as bareDynamo from '../trace/dynamo/cluster.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
+import { elected } from '../trace/raft/cluster.ts';
 import { runOf } from './runs.ts';
 
 const CUT_OFF = 10_000_000;
@@ -43,8 +43,7 @@ test('the leader’s inspected log agrees with each follower’s at the reported
 });
 
 test('inspecting a long Raft log returns only the newest 48 entries', () => {
-  const cluster = new Cluster({ size: 1 });
-  cluster.elect(0);
+  const cluster = elected({ size: 1 });
   expect(inspectRaft(cluster.state(0)).entries.map(({ kind, id }) => [kind, id])).toEqual([
     ['configuration', 0],
     ['no-op', 0],
@@ -86,10 +85,10 @@ test('inspecting a Dynamo replica lists its versions and its hints for suspected
 });
 
 test('suspected replicas are listed by index, not in the order they went silent', () => {
-  const nodes = bareDynamo.cluster(3);
-  bareDynamo.run(nodes, 1_000_000, bareDynamo.groups([0, 1], [2]));
-  bareDynamo.run(nodes, 1_000_000, bareDynamo.groups([0], [1], [2]));
-  expect(inspectDynamo(bareDynamo.state(nodes, 0)).suspected).toEqual([1, 2]);
+  const nodes = new bareDynamo.Cluster(3);
+  nodes.run(1_000_000, bareDynamo.groups([0, 1], [2]));
+  nodes.run(1_000_000, bareDynamo.groups([0], [1], [2]));
+  expect(inspectDynamo(nodes.state(0)).suspected).toEqual([1, 2]);
 });
 
 test('inspecting a crashed replica returns undefined', () => {

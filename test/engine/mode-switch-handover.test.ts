@@ -45,10 +45,7 @@ test('versions carried over a switch but never logged are ordered before those i
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
   // Pre-vote and vote rounds, then the leader's no-op and its own carried-over versions.
-  for (const _ of [1, 2]) {
-    cluster.deliver(0, 1);
-    cluster.deliver(1, 0);
-  }
+  for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
   // Forwarding carried-over versions belongs to no client operation.

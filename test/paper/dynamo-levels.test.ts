@@ -9,16 +9,7 @@ import { justEnough, requirement, shortage } from '../../src/engine/protocol/dyn
 import type { ConsistencyLevel } from '../../src/engine/protocol/dynamo/levels.ts';
 import { placeReplicas as placedOf } from '../../src/engine/protocol/dynamo/placement.ts';
 import { walkUnder } from '../../src/engine/protocol/dynamo/quorum-math.ts';
-import {
-  SECOND,
-  cluster,
-  groups,
-  invoke,
-  notesOf,
-  read,
-  run,
-  write,
-} from '../trace/dynamo/cluster.ts';
+import { Cluster, groups, read, SECOND, write } from '../trace/dynamo/cluster.ts';
 import { forAll } from '../for-all.ts';
 
 const LEVELS = [
@@ -134,30 +125,30 @@ test.each([
   'with three replicas in each of two cities and the other city partitioned, %s is %s',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
-    const nodes = cluster(6, { read: level, write: level, regions });
-    run(nodes, SECOND, OTHER_CITY_CUT_OFF);
-    const ids = [invoke(nodes, 0, write(500)), invoke(nodes, 1, read())];
-    run(nodes, SECOND, OTHER_CITY_CUT_OFF);
+    const nodes = new Cluster(6, { read: level, write: level, regions });
+    nodes.run(SECOND, OTHER_CITY_CUT_OFF);
+    const ids = [nodes.invoke(0, write(500)), nodes.invoke(1, read())];
+    nodes.run(SECOND, OTHER_CITY_CUT_OFF);
     expect(ids.map((id) => nodes.replies.get(id)?.outcome)).toEqual([outcome, outcome]);
   },
 );
 
 test('QUORUM over 3 + 3 partitioned replicas reports reaching 3 of 6 and needing 4', () => {
-  const nodes = cluster(6, { regions: ['a', 'a', 'a', 'b', 'b', 'b'] });
-  run(nodes, SECOND, OTHER_CITY_CUT_OFF);
-  const id = invoke(nodes, 0, write(500));
+  const nodes = new Cluster(6, { regions: ['a', 'a', 'a', 'b', 'b', 'b'] });
+  nodes.run(SECOND, OTHER_CITY_CUT_OFF);
+  const id = nodes.invoke(0, write(500));
   expect(nodes.replies.get(id)?.gathered).toEqual({ have: 3, of: 6, need: 4 });
 });
 
 test("the local datacentre is the coordinator's: LOCAL_QUORUM works on both sides of a cut", () => {
-  const nodes = cluster(6, {
+  const nodes = new Cluster(6, {
     read: 'LOCAL_QUORUM',
     write: 'LOCAL_QUORUM',
     regions: ['a', 'a', 'a', 'b', 'b', 'b'],
   });
-  run(nodes, SECOND, OTHER_CITY_CUT_OFF);
-  const ids = [invoke(nodes, 0, write(500)), invoke(nodes, 3, write(400))];
-  run(nodes, SECOND / 10, OTHER_CITY_CUT_OFF);
+  nodes.run(SECOND, OTHER_CITY_CUT_OFF);
+  const ids = [nodes.invoke(0, write(500)), nodes.invoke(3, write(400))];
+  nodes.run(SECOND / 10, OTHER_CITY_CUT_OFF);
   expect(ids.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'ok']);
 });
 
@@ -165,10 +156,10 @@ const ALTERNATING = ['a', 'b', 'a', 'b', 'a', 'b'];
 const inCityOf = (replica: number): number[] => (replica % 2 === 0 ? [0, 2, 4] : [1, 3, 5]);
 
 test('a read asks the replicas in its own city first', () => {
-  const nodes = cluster(6, { read: 'THREE', regions: ALTERNATING });
+  const nodes = new Cluster(6, { read: 'THREE', regions: ALTERNATING });
   for (const replica of [0, 1, 2, 3, 4, 5]) {
-    invoke(nodes, replica, read());
-    const { asked } = notesOf(nodes, 'coordinated').at(-1)!;
+    nodes.invoke(replica, read());
+    const { asked } = nodes.notesOf('coordinated').at(-1)!;
     expect(asked.toSorted((a, b) => a - b)).toEqual(inCityOf(replica));
   }
 });

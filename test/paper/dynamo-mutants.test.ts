@@ -4,31 +4,10 @@ import type { Kind } from '../../src/engine/datatypes/record.ts';
 import type { Change } from '../../src/engine/model.ts';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { DYNAMO_BUGS } from '../../src/engine/protocol/dynamo/types.ts';
-import type { DynamoConfig, DynamoBug } from '../../src/engine/protocol/dynamo/types.ts';
-import {
-  MS,
-  SECOND,
-  cluster,
-  crash,
-  deliver,
-  deliverAll,
-  drop,
-  groups,
-  held,
-  invoke,
-  pay,
-  read,
-  restart,
-  retry,
-  run,
-  sync,
-  timeout,
-  write,
-} from '../trace/dynamo/cluster.ts';
-import type { Cluster } from '../trace/dynamo/cluster.ts';
+import type { DynamoBug } from '../../src/engine/protocol/dynamo/types.ts';
+import { Cluster, groups, MS, pay, read, SECOND, write } from '../trace/dynamo/cluster.ts';
+import type { Given } from '../trace/dynamo/cluster.ts';
 import { chosenValueSurvives, onlyOneRivalPays, serial } from './paxos-steps.ts';
-
-type Given = Partial<Omit<DynamoConfig, 'members'>>;
 
 /** One check per bug. Each returns true if the property that the bug breaks still holds. */
 const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
@@ -36,169 +15,162 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'quorum-of-reachable': (given) => minorityRefuses(given),
 
   'ack-before-apply': (given) => {
-    const nodes = cluster(3, { ...given, write: 'ALL' });
+    const nodes = new Cluster(3, { ...given, write: 'ALL' });
     nodes.disk = 'manual';
-    const id = invoke(nodes, 0, write(500));
-    sync(nodes, 0);
-    deliverAll(nodes);
+    const id = nodes.invoke(0, write(500));
+    nodes.sync(0);
+    nodes.deliverAll();
     // n1 and n2 have not synced the write. If it was acknowledged, it must survive their crash.
     for (const replica of [1, 2]) {
-      crash(nodes, replica);
-      restart(nodes, replica);
+      nodes.crash(replica);
+      nodes.restart(replica);
     }
     const acknowledged = nodes.replies.get(id)?.outcome === 'ok';
-    return !acknowledged || held(nodes).every((data) => data === 500);
+    return !acknowledged || nodes.held().every((data) => data === 500);
   },
 
   'hint-dropped-before-ack': (given) => {
-    const nodes = cluster(2, { ...given, read: 'ONE', write: 'ONE', antiEntropyInterval: 0 });
+    const nodes = new Cluster(2, { ...given, read: 'ONE', write: 'ONE', antiEntropyInterval: 0 });
     const apart = groups([0], [1]);
-    run(nodes, SECOND, apart);
-    invoke(nodes, 0, write(500));
+    nodes.run(SECOND, apart);
+    nodes.invoke(0, write(500));
     // The first handoff message is lost.
-    timeout(nodes, 1, 'heartbeat');
-    deliver(nodes, 1, 0);
-    drop(nodes, 0, 1);
-    run(nodes, 3 * SECOND);
-    return held(nodes).every((data) => data === 500);
+    nodes.timeout(1, 'heartbeat');
+    nodes.deliver(1, 0);
+    nodes.drop(0, 1);
+    nodes.run(3 * SECOND);
+    return nodes.held().every((data) => data === 500);
   },
 
   'lww-keeps-older': (given) => {
-    const nodes = cluster(2, { ...given, read: 'ONE', write: 'ONE' });
-    invoke(nodes, 0, write(500));
-    deliverAll(nodes);
+    const nodes = new Cluster(2, { ...given, read: 'ONE', write: 'ONE' });
+    nodes.perform(0, write(500));
     nodes.now += SECOND;
-    invoke(nodes, 0, write(400));
-    deliverAll(nodes);
-    return held(nodes).every((data) => data === 400);
+    nodes.perform(0, write(400));
+    return nodes.held().every((data) => data === 400);
   },
 
   'read-repair-writes-new-stamp': (given) => {
-    const nodes = cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
+    const nodes = new Cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
     // An old write reached only n0 and n1. A read repairs n2 while a newer write is in flight.
-    invoke(nodes, 0, write(500));
-    drop(nodes, 0, 2);
-    deliverAll(nodes);
-    const reader = invoke(nodes, 2, read());
-    deliver(nodes, 2, 0, 'read-request');
+    nodes.invoke(0, write(500));
+    nodes.drop(0, 2);
+    nodes.deliverAll();
+    const reader = nodes.invoke(2, read());
+    nodes.deliver(2, 0, 'read-request');
     nodes.now += MS;
-    const newer = invoke(nodes, 0, write(400));
+    const newer = nodes.invoke(0, write(400));
     nodes.now += MS;
-    deliver(nodes, 0, 2, 'read-reply');
-    deliverAll(nodes);
+    nodes.deliver(0, 2, 'read-reply');
+    nodes.deliverAll();
     const both = [reader, newer].map((id) => nodes.replies.get(id)?.outcome);
-    run(nodes, SECOND);
-    return both.join() === 'ok,ok' && held(nodes).every((data) => data === 400);
+    nodes.run(SECOND);
+    return both.join() === 'ok,ok' && nodes.held().every((data) => data === 400);
   },
 
   'repair-writes-older': (given) => {
-    const nodes = cluster(3, { ...given, ...READS_REPAIR });
+    const nodes = new Cluster(3, { ...given, ...READS_REPAIR });
     missedByOne(nodes);
-    invoke(nodes, 2, read());
-    deliverAll(nodes);
-    return held(nodes).every((data) => data === 500);
+    nodes.perform(2, read());
+    return nodes.held().every((data) => data === 500);
   },
 
   'stamp-of-send-time': (given) => {
-    const nodes = cluster(3, given);
-    invoke(nodes, 0, pay(100));
+    const nodes = new Cluster(3, given);
+    nodes.invoke(0, pay(100));
     nodes.now += MS;
     // This write lands before the payment's read request arrives, so the payment builds on it.
-    invoke(nodes, 1, write(400));
-    deliverAll(nodes);
-    return held(nodes).every((data) => data === 300);
+    nodes.perform(1, write(400));
+    return nodes.held().every((data) => data === 300);
   },
 
   'tombstone-dropped': (given) => {
-    const nodes = cluster(3, { ...given, hintedHandoff: false });
-    invoke(nodes, 0, write(500));
-    deliverAll(nodes);
+    const nodes = new Cluster(3, { ...given, hintedHandoff: false });
+    nodes.perform(0, write(500));
     nodes.now += MS;
-    invoke(nodes, 0, write(null));
-    drop(nodes, 0, 2);
-    run(nodes, 10 * SECOND);
-    return held(nodes).every((data) => data === null);
+    nodes.invoke(0, write(null));
+    nodes.drop(0, 2);
+    nodes.run(10 * SECOND);
+    return nodes.held().every((data) => data === null);
   },
 
   'merkle-skips-range': (given) => {
-    const nodes = cluster(2, { ...given, read: 'ONE', write: 'ONE', hintedHandoff: false });
+    const nodes = new Cluster(2, { ...given, read: 'ONE', write: 'ONE', hintedHandoff: false });
     const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
-    for (const key of keys) invoke(nodes, 0, write(500, key));
-    drop(nodes, 0, 1);
-    run(nodes, 10 * SECOND);
-    return keys.every((key) => held(nodes, key).every((data) => data === 500));
+    for (const key of keys) nodes.invoke(0, write(500, key));
+    nodes.drop(0, 1);
+    nodes.run(10 * SECOND);
+    return keys.every((key) => nodes.held(key).every((data) => data === 500));
   },
 
   'retry-without-dedupe': (given) => {
-    const nodes = cluster(3, given);
-    const id = invoke(nodes, 0, pay(100));
-    deliverAll(nodes);
-    retry(nodes, 0, id, pay(100));
-    deliverAll(nodes);
-    return held(nodes).every((data) => data === 500);
+    const nodes = new Cluster(3, given);
+    const id = nodes.perform(0, pay(100));
+    nodes.retry(0, id, pay(100));
+    nodes.deliverAll();
+    return nodes.held().every((data) => data === 500);
   },
 
   'hint-for-wrong-copy': (given) => {
-    const nodes = cluster(3, { ...given, antiEntropyInterval: 0, write: 'ONE' });
+    const nodes = new Cluster(3, { ...given, antiEntropyInterval: 0, write: 'ONE' });
     const apart = groups([0, 1], [2]);
-    run(nodes, SECOND, apart);
-    invoke(nodes, 0, write(500));
-    run(nodes, SECOND, apart);
-    run(nodes, 3 * SECOND);
-    return held(nodes).every((data) => data === 500);
+    nodes.run(SECOND, apart);
+    nodes.invoke(0, write(500));
+    nodes.run(SECOND, apart);
+    nodes.run(3 * SECOND);
+    return nodes.held().every((data) => data === 500);
   },
 
   'coordinator-counts-twice': (given) => {
-    const nodes = cluster(3, given);
-    const id = invoke(nodes, 0, write(500));
+    const nodes = new Cluster(3, given);
+    const id = nodes.invoke(0, write(500));
     return !nodes.replies.has(id);
   },
 
   'first-answer-wins': (given) => {
-    const nodes = cluster(3, { ...given, ...READS_REPAIR });
+    const nodes = new Cluster(3, { ...given, ...READS_REPAIR });
     missedByOne(nodes);
-    const id = invoke(nodes, 2, read());
-    deliverAll(nodes);
+    const id = nodes.perform(2, read());
     return nodes.replies.get(id)?.seen?.data === 500;
   },
 
   'time-out-called-refusal': (given) => {
-    const nodes = cluster(3, given);
-    const id = invoke(nodes, 0, write(500));
-    deliver(nodes, 0, 1);
-    drop(nodes, 0, 2);
-    drop(nodes, 1, 0);
-    timeout(nodes, 0, `operation/${id}`);
+    const nodes = new Cluster(3, given);
+    const id = nodes.invoke(0, write(500));
+    nodes.deliver(0, 1);
+    nodes.drop(0, 2);
+    nodes.drop(1, 0);
+    nodes.timeout(0, `operation/${id}`);
     return nodes.replies.get(id)?.outcome !== 'failed';
   },
 
   'repair-not-awaited': (given) => {
-    const nodes = cluster(3, { ...given, ...READS_REPAIR, readRepair: 'blocking' });
-    invoke(nodes, 0, write(500));
-    drop(nodes, 0, 1);
-    drop(nodes, 0, 2);
-    const first = invoke(nodes, 0, read());
-    deliver(nodes, 0, 1, 'read-request');
-    deliver(nodes, 1, 0, 'read-reply');
+    const nodes = new Cluster(3, { ...given, ...READS_REPAIR, readRepair: 'blocking' });
+    nodes.invoke(0, write(500));
+    nodes.drop(0, 1);
+    nodes.drop(0, 2);
+    const first = nodes.invoke(0, read());
+    nodes.deliver(0, 1, 'read-request');
+    nodes.deliver(1, 0, 'read-reply');
     // The repair message is lost, and then the only replica with the write is partitioned.
-    drop(nodes, 0, 1);
+    nodes.drop(0, 1);
     const apart = groups([0], [1, 2]);
-    run(nodes, SECOND, apart);
-    const second = invoke(nodes, 1, read());
-    run(nodes, SECOND, apart);
+    nodes.run(SECOND, apart);
+    const second = nodes.invoke(1, read());
+    nodes.run(SECOND, apart);
     const values = [first, second].map((id) => nodes.replies.get(id)?.seen?.data);
     return values.join() !== '500,600';
   },
 
   'debts-not-counted': (given) => {
     const alone = { read: 'ONE', write: 'ONE', antiEntropyInterval: 0, age: true } as const;
-    const nodes = cluster(3, { ...given, ...alone });
-    run(nodes, SECOND);
-    invoke(nodes, 0, write(500));
+    const nodes = new Cluster(3, { ...given, ...alone });
+    nodes.run(SECOND);
+    nodes.invoke(0, write(500));
     // The write to n2 is lost, while heartbeats continue.
-    drop(nodes, 0, 2);
-    run(nodes, SECOND);
-    const id = invoke(nodes, 2, read());
+    nodes.drop(0, 2);
+    nodes.run(SECOND);
+    const id = nodes.invoke(2, read());
     const { seen, age = Infinity } = nodes.replies.get(id)!;
     return seen?.data === 500 || age >= SECOND;
   },
@@ -214,8 +186,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'promise-not-synced': (given) => {
     const nodes = serial(3, given);
     return onlyOneRivalPays(nodes, () => {
-      crash(nodes, 1);
-      restart(nodes, 1);
+      nodes.crash(1);
+      nodes.restart(1);
     });
   },
   // Both proposers read the same clock.
@@ -235,28 +207,27 @@ const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
 /** Two replicas share one change, then make one each. Returns true if both end up with three. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
-  const nodes = cluster(2, { ...given, ...ONE, kindOf: () => kind });
+  const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
-    invoke(nodes, replica, { f: 'update', key: 'wallet', change: changing(name) });
+    nodes.invoke(replica, { f: 'update', key: 'wallet', change: changing(name) });
   };
   change(0, 'diyas');
-  deliverAll(nodes);
+  nodes.deliverAll();
   change(0, 'lamps');
   change(1, 'sweets');
-  deliverAll(nodes);
-  return held(nodes).every((count) => count === 3);
+  nodes.deliverAll();
+  return nodes.held().every((count) => count === 3);
 }
 
 /** Applies one change at each of three isolated replicas, heals the network, and returns their values. */
 function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unknown[] {
-  const nodes = cluster(3, { ...given, ...ONE, kindOf: () => kind });
+  const nodes = new Cluster(3, { ...given, ...ONE, kindOf: () => kind });
   const alone = groups([0], [1], [2]);
-  run(nodes, SECOND, alone);
+  nodes.run(SECOND, alone);
   changes.forEach((change, replica) => {
-    invoke(nodes, replica, { f: 'update', key: 'wallet', change });
-    deliverAll(nodes, alone);
+    nodes.perform(replica, { f: 'update', key: 'wallet', change }, alone);
   });
-  run(nodes, 5 * SECOND);
+  nodes.run(5 * SECOND);
   return nodes.states.map((state) => {
     const content = dynamoProtocol.held(state!, 'wallet');
     return kind.show?.(content).items.join('\n') ?? content.data;
@@ -267,17 +238,17 @@ function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unk
 const READS_REPAIR = { hintedHandoff: false, antiEntropyInterval: 0 } as const;
 
 function missedByOne(nodes: Cluster): void {
-  invoke(nodes, 0, write(500));
-  drop(nodes, 0, 2);
-  deliverAll(nodes);
+  nodes.invoke(0, write(500));
+  nodes.drop(0, 2);
+  nodes.deliverAll();
 }
 
 function minorityRefuses(given: Given): boolean {
-  const nodes = cluster(5, given);
-  run(nodes, SECOND, groups([0, 1], [2, 3, 4]));
-  const id = invoke(nodes, 0, write(500));
-  run(nodes, 100 * MS, groups([0, 1], [2, 3, 4]));
-  return nodes.replies.get(id)?.outcome === 'failed' && held(nodes).every((data) => data === 600);
+  const nodes = new Cluster(5, given);
+  nodes.run(SECOND, groups([0, 1], [2, 3, 4]));
+  const id = nodes.invoke(0, write(500));
+  nodes.run(100 * MS, groups([0, 1], [2, 3, 4]));
+  return nodes.replies.get(id)?.outcome === 'failed' && nodes.held().every((data) => data === 600);
 }
 
 test.each(DYNAMO_BUGS)('the check for %s passes without the bug and fails with it', (bug) => {

@@ -2,41 +2,28 @@ import { expect, test } from 'vitest';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';
 import {
-  MS,
-  SECOND,
-  cluster,
-  deliver,
-  deliverAll,
-  drop,
+  Cluster,
   groups,
-  held,
-  invoke,
-  notesOf,
+  MS,
+  NO_REPAIR,
   pay,
   read,
-  retry,
-  run,
-  state,
+  SECOND,
   write,
 } from '../trace/dynamo/cluster.ts';
-import type { Cluster } from '../trace/dynamo/cluster.ts';
-
-const SILENT = { readRepair: 'off', hintedHandoff: false, antiEntropyInterval: 0 } as const;
 
 /** Returns, for each operation, the replicas that this phase was sent to, as sorted digits. */
 const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
-  notesOf(nodes, 'coordinated')
+  nodes
+    .notesOf('coordinated')
     .filter((note) => note.phase === phase)
     .map(({ asked }) => asked.toSorted((a, b) => a - b).join(''));
 
 test('randomly chosen quorums are uniformly distributed and reproducible from the salt', () => {
   const drawn = (salt: number): string[] => {
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
-    const nodes = cluster(3, { ...SILENT, ...random });
-    for (let i = 0; i < 240; i++) {
-      invoke(nodes, 0, pay(1));
-      deliverAll(nodes);
-    }
+    const nodes = new Cluster(3, { ...NO_REPAIR, ...random });
+    for (let i = 0; i < 240; i++) nodes.perform(0, pay(1));
     const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
@@ -54,97 +41,95 @@ test('randomly chosen quorums are uniformly distributed and reproducible from th
 });
 
 test('a coordinator outside the ring (`outside`) stores nothing and does not count toward N', () => {
-  const nodes = cluster(4, { ...SILENT, outside: [0], read: 'ALL', write: 'ALL' });
-  const id = invoke(nodes, 0, pay(100));
-  deliverAll(nodes);
+  const nodes = new Cluster(4, { ...NO_REPAIR, outside: [0], read: 'ALL', write: 'ALL' });
+  const id = nodes.perform(0, pay(100));
   expect(nodes.config.n).toBe(3);
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', data: 500, answeredBy: [1, 2, 3] });
-  expect(held(nodes)).toEqual([null, 500, 500, 500]);
-  expect(dynamoProtocol.responsible(state(nodes, 0), 'wallet')).toBe(false);
+  expect(nodes.held()).toEqual([null, 500, 500, 500]);
+  expect(dynamoProtocol.responsible(nodes.state(0), 'wallet')).toBe(false);
 });
 
 test('with membersCoordinate, a non-owner forwards a request to an owner and relays the reply', () => {
-  const nodes = cluster(5, { n: 3, membersCoordinate: true });
-  const [first, , , ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
-  const paid = invoke(nodes, others[0]!, pay(100));
+  const nodes = new Cluster(5, { n: 3, membersCoordinate: true });
+  const [first, , , ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
+  const paid = nodes.invoke(others[0]!, pay(100));
   expect(nodes.flights.map(({ from, message }) => [from, message.kind])).toEqual([
     [others[0], 'pass-on'],
   ]);
-  deliverAll(nodes);
+  nodes.deliverAll();
   expect(nodes.replies.get(paid)).toMatchObject({ outcome: 'ok', data: 500 });
   const asked = nodes.flights.length;
-  const own = invoke(nodes, first!, pay(100));
+  const own = nodes.invoke(first!, pay(100));
   expect(nodes.flights.slice(asked).map(({ message }) => message.kind)).toEqual(['read-request']);
-  deliverAll(nodes);
+  nodes.deliverAll();
   expect(nodes.replies.get(own)).toMatchObject({ outcome: 'ok', data: 400 });
   const alone = groups(
     [others[0]!],
     [0, 1, 2, 3, 4].filter((replica) => replica !== others[0]),
   );
-  run(nodes, SECOND, alone);
-  const refused = invoke(nodes, others[0]!, pay(100));
+  nodes.run(SECOND, alone);
+  const refused = nodes.invoke(others[0]!, pay(100));
   expect(nodes.replies.get(refused)).toMatchObject({ outcome: 'failed', why: 'no-quorum' });
-  expect(state(nodes, first!).passedOnBy.size).toBe(0);
+  expect(nodes.state(first!).passedOnBy.size).toBe(0);
 });
 
 test('a coordinator answers both a forwarded request and its own client’s concurrent one', () => {
-  const nodes = cluster(5, { n: 3, membersCoordinate: true });
-  const [first, , , outsider] = preferenceOrder(state(nodes, 0).ring, 'wallet');
-  const own = invoke(nodes, first!, read());
-  const passedOn = invoke(nodes, outsider!, read());
-  deliver(nodes, outsider!, first!);
-  deliverAll(nodes);
+  const nodes = new Cluster(5, { n: 3, membersCoordinate: true });
+  const [first, , , outsider] = preferenceOrder(nodes.state(0).ring, 'wallet');
+  const own = nodes.invoke(first!, read());
+  const passedOn = nodes.invoke(outsider!, read());
+  nodes.deliver(outsider!, first!);
+  nodes.deliverAll();
   for (const id of [passedOn, own]) expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
 test('a duplicated read reply counts once toward the quorum', () => {
-  const nodes = cluster(5);
-  const id = invoke(nodes, 0, read());
-  deliver(nodes, 0, 1);
+  const nodes = new Cluster(5);
+  const id = nodes.invoke(0, read());
+  nodes.deliver(0, 1);
   nodes.flights.push(nodes.flights.at(-1)!);
-  deliver(nodes, 1, 0);
-  deliver(nodes, 1, 0);
+  nodes.deliver(1, 0);
+  nodes.deliver(1, 0);
   expect(nodes.replies.has(id)).toBe(false);
-  deliverAll(nodes);
+  nodes.deliverAll();
   expect(nodes.replies.get(id)?.answeredBy).toEqual([0, 1, 2]);
 });
 
 test('Cassandra: speculative retry asks one more replica when a reply is late', () => {
-  const nodes = cluster(3, { ...SILENT, speculativeRetry: 50 * MS });
-  const id = invoke(nodes, 0, read());
+  const nodes = new Cluster(3, { ...NO_REPAIR, speculativeRetry: 50 * MS });
+  const id = nodes.invoke(0, read());
   const silent = nodes.flights[0]!.to;
-  drop(nodes, 0, silent);
-  run(nodes, 49 * MS);
+  nodes.drop(0, silent);
+  nodes.run(49 * MS);
   expect(nodes.replies.has(id)).toBe(false);
-  run(nodes, 1 * MS);
+  nodes.run(1 * MS);
   const other = [1, 2].find((replica) => replica !== silent);
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', answeredBy: [0, other] });
-  const quick = invoke(nodes, 0, read());
-  deliverAll(nodes);
-  run(nodes, SECOND);
-  const notes = notesOf(nodes, 'coordinated').filter(({ operation }) => operation === quick);
+  const quick = nodes.perform(0, read());
+  nodes.run(SECOND);
+  const notes = nodes.notesOf('coordinated').filter(({ operation }) => operation === quick);
   expect(notes).toHaveLength(1);
 });
 
 test('Cassandra: speculative retry waits for a percentile of recent reads, or initially half the timeout', () => {
-  const nodes = cluster(3, { ...SILENT, speculativeRetry: '80p' });
+  const nodes = new Cluster(3, { ...NO_REPAIR, speculativeRetry: '80p' });
   /** Returns the latency of a read whose first request to another replica is lost. */
   const rescued = (): number => {
-    const [id, began] = [invoke(nodes, 0, read()), nodes.now];
-    drop(nodes, 0, nodes.flights[0]!.to);
-    while (!nodes.replies.has(id)) run(nodes, MS);
+    const [id, began] = [nodes.invoke(0, read()), nodes.now];
+    nodes.drop(0, nodes.flights[0]!.to);
+    while (!nodes.replies.has(id)) nodes.run(MS);
     return nodes.now - began;
   };
-  run(nodes, 10 * SECOND);
+  nodes.run(10 * SECOND);
   expect(rescued()).toBe(2500 * MS);
   for (const took of [30, 80, 10, 100, 20, 90, 50, 40, 70, 60]) {
-    invoke(nodes, 0, read());
+    nodes.invoke(0, read());
     nodes.now += took * MS;
-    deliverAll(nodes);
+    nodes.deliverAll();
   }
   // The percentile is recomputed only every 5 s.
   expect(rescued()).toBe(2500 * MS);
-  run(nodes, 5 * SECOND);
+  nodes.run(5 * SECOND);
   // The 80th percentile of the twelve reads is the tenth fastest, which took 100 ms; the two slower ones took half
   // the timeout.
   expect(rescued()).toBe(100 * MS);
@@ -155,105 +140,102 @@ test('Cassandra: speculative retry waits for a percentile of recent reads, or in
  * replied.
  */
 function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[] } {
-  invoke(nodes, 0, write(500));
-  for (const other of [1, 2, 3, 4]) drop(nodes, 0, other);
-  const id = invoke(nodes, 0, read());
+  nodes.invoke(0, write(500));
+  for (const other of [1, 2, 3, 4]) nodes.drop(0, other);
+  const id = nodes.invoke(0, read());
   const stale = nodes.flights.map(({ to }) => to);
-  for (const replica of stale) {
-    deliver(nodes, 0, replica);
-    deliver(nodes, replica, 0);
-  }
+  for (const replica of stale) nodes.exchange(0, replica);
   return { id, stale };
 }
 
 test('an unacknowledged blocking read repair is retried on the other replicas', () => {
-  const nodes = cluster(5, { ...SILENT, readRepair: 'blocking', speculativeRetry: 50 * MS });
+  const nodes = new Cluster(5, { ...NO_REPAIR, readRepair: 'blocking', speculativeRetry: 50 * MS });
   const { id, stale } = readsWhatOneHas(nodes);
   const [silent] = stale;
-  drop(nodes, 0, silent!);
-  run(nodes, 49 * MS);
+  nodes.drop(0, silent!);
+  nodes.run(49 * MS);
   expect(nodes.replies.has(id)).toBe(false);
-  run(nodes, MS);
+  nodes.run(MS);
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
-  const without = [0, 1, 2, 3, 4].filter((replica) => held(nodes)[replica] === 600);
+  const without = [0, 1, 2, 3, 4].filter((replica) => nodes.held()[replica] === 600);
   expect(without).toEqual([silent]);
 });
 
 test('a duplicated read repair acknowledgement counts once', () => {
-  const nodes = cluster(5, { ...SILENT, readRepair: 'blocking' });
+  const nodes = new Cluster(5, { ...NO_REPAIR, readRepair: 'blocking' });
   const { id, stale } = readsWhatOneHas(nodes);
   const [first, second] = stale;
-  deliver(nodes, 0, first!);
+  nodes.deliver(0, first!);
   nodes.flights.push(nodes.flights.at(-1)!);
-  deliver(nodes, first!, 0);
-  deliver(nodes, first!, 0);
+  nodes.deliver(first!, 0);
+  nodes.deliver(first!, 0);
   expect(nodes.replies.has(id)).toBe(false);
-  deliver(nodes, 0, second!);
-  deliver(nodes, second!, 0);
+  nodes.deliver(0, second!);
+  nodes.deliver(second!, 0);
   expect(nodes.replies.get(id)?.seen?.data).toBe(500);
 });
 
 test('speculative retry asks a replica in the datacentre that is short of its quorum', () => {
   const regions = ['a', 'a', 'a', 'b', 'b', 'b'];
-  const nodes = cluster(6, { ...SILENT, regions, read: 'EACH_QUORUM', speculativeRetry: 50 * MS });
-  const id = invoke(nodes, 0, read());
+  const nodes = new Cluster(6, {
+    ...NO_REPAIR,
+    regions,
+    read: 'EACH_QUORUM',
+    speculativeRetry: 50 * MS,
+  });
+  const id = nodes.invoke(0, read());
   const silent = nodes.flights.find(({ to }) => to > 2)!.to;
-  drop(nodes, 0, silent);
-  run(nodes, 50 * MS);
+  nodes.drop(0, silent);
+  nodes.run(50 * MS);
   const answered = nodes.replies.get(id)!.answeredBy.filter((replica) => replica > 2);
   expect(answered.toSorted((a, b) => a - b)).toEqual([3, 4, 5].filter((one) => one !== silent));
 });
 
 test('a deleted key reads as null everywhere, including at a replica that missed the delete', () => {
-  const nodes = cluster(3);
-  invoke(nodes, 0, write(500));
-  deliverAll(nodes);
+  const nodes = new Cluster(3);
+  nodes.perform(0, write(500));
   nodes.now += MS;
-  const removed = invoke(nodes, 0, write(null));
-  drop(nodes, 0, 2);
-  run(nodes, 10 * SECOND);
+  const removed = nodes.invoke(0, write(null));
+  nodes.drop(0, 2);
+  nodes.run(10 * SECOND);
   expect(nodes.replies.get(removed)).toEqual({ outcome: 'ok', answeredBy: [0, 1] });
-  expect(held(nodes)).toEqual([null, null, null]);
-  const seen = invoke(nodes, 2, read());
-  const paid = invoke(nodes, 2, pay(1));
-  deliverAll(nodes);
+  expect(nodes.held()).toEqual([null, null, null]);
+  const seen = nodes.invoke(2, read());
+  const paid = nodes.perform(2, pay(1));
   expect(nodes.replies.get(seen)?.seen).toEqual({ id: removed, data: null });
   expect(nodes.replies.get(paid)?.outcome).toBe('declined');
 });
 
 test('a duplicated request is applied once, even by a coordinator that is not an owner', () => {
-  const nodes = cluster(4, { n: 2 });
-  const outsider = preferenceOrder(state(nodes, 0).ring, 'wallet')[3]!;
-  const id = invoke(nodes, outsider, pay(100));
-  retry(nodes, outsider, id, pay(100));
-  deliverAll(nodes);
-  retry(nodes, outsider, id, pay(100));
-  deliverAll(nodes);
+  const nodes = new Cluster(4, { n: 2 });
+  const outsider = preferenceOrder(nodes.state(0).ring, 'wallet')[3]!;
+  const id = nodes.invoke(outsider, pay(100));
+  nodes.retry(outsider, id, pay(100));
+  nodes.deliverAll();
+  nodes.retry(outsider, id, pay(100));
+  nodes.deliverAll();
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', data: 500 });
-  expect(held(nodes).filter((data) => data !== null)).toEqual([500, 500]);
+  expect(nodes.held().filter((data) => data !== null)).toEqual([500, 500]);
 });
 
 test('retries of any of a client’s last sixteen payments are deduplicated', () => {
-  const nodes = cluster(3);
+  const nodes = new Cluster(3);
   const paid = Array.from({ length: 16 }, () => {
-    const id = invoke(nodes, 0, pay(10));
-    deliverAll(nodes);
+    const id = nodes.perform(0, pay(10));
     return id;
   });
-  for (const id of paid) retry(nodes, 0, id, pay(10));
-  deliverAll(nodes);
-  expect(held(nodes)).toEqual([440, 440, 440]);
+  for (const id of paid) nodes.retry(0, id, pay(10));
+  nodes.deliverAll();
+  expect(nodes.held()).toEqual([440, 440, 440]);
 });
 
 test('a retry of a declined payment is declined again, even if funds have arrived since', () => {
-  const nodes = cluster(3);
-  const id = invoke(nodes, 0, pay(700));
-  deliverAll(nodes);
+  const nodes = new Cluster(3);
+  const id = nodes.perform(0, pay(700));
   expect(nodes.replies.get(id)?.outcome).toBe('declined');
-  invoke(nodes, 1, write(1000));
-  deliverAll(nodes);
-  retry(nodes, 0, id, pay(700));
-  deliverAll(nodes);
+  nodes.perform(1, write(1000));
+  nodes.retry(0, id, pay(700));
+  nodes.deliverAll();
   expect(nodes.replies.get(id)?.outcome).toBe('declined');
-  expect(held(nodes)).toEqual([1000, 1000, 1000]);
+  expect(nodes.held()).toEqual([1000, 1000, 1000]);
 });

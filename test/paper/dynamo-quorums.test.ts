@@ -8,28 +8,18 @@ import { advanceVector, compare, joinVectors } from '../../src/engine/causality/
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder, ringOf } from '../../src/engine/protocol/dynamo/ring.ts';
 import {
-  MS,
-  SECOND,
+  ALWAYS_AN_ANSWER,
   cas,
-  cluster,
-  deliver,
-  deliverAll,
-  drop,
+  Cluster,
   groups,
-  held,
-  hintsAt,
-  invoke,
-  notesOf,
+  MS,
+  NO_REPAIR,
   pay,
   read,
-  run,
-  state,
-  timeout,
+  SECOND,
   write,
 } from '../trace/dynamo/cluster.ts';
 
-const ALWAYS_AN_ANSWER = { read: 'ONE', write: 'ONE', quorum: 'sloppy' } as const;
-const NO_REPAIR = { readRepair: 'off', hintedHandoff: false, antiEntropyInterval: 0 } as const;
 const ISLAND = groups([0, 1], [2, 3, 4]);
 
 test('§4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
@@ -44,12 +34,11 @@ test('§4.2 a joining replica takes over some keys, and no key moves between the
 });
 
 test('§4.3 a key is stored on exactly the first n replicas of its preference list', () => {
-  const nodes = cluster(5, { n: 3 });
-  invoke(nodes, 0, write(500));
-  deliverAll(nodes);
-  const owners = preferenceOrder(state(nodes, 0).ring, 'wallet').slice(0, 3);
+  const nodes = new Cluster(5, { n: 3 });
+  nodes.perform(0, write(500));
+  const owners = preferenceOrder(nodes.state(0).ring, 'wallet').slice(0, 3);
   const holders = [0, 1, 2, 3, 4].filter(
-    (replica) => dynamoProtocol.held(state(nodes, replica), 'wallet').data === 500,
+    (replica) => dynamoProtocol.held(nodes.state(replica), 'wallet').data === 500,
   );
   expect(holders).toEqual([...owners].sort((x, y) => x - y));
 });
@@ -68,135 +57,127 @@ test('§4.4 the vector clock example: D5 [Sx3, Sy1, Sz1] reconciles D3 and D4', 
 });
 
 test('§4.5 any replica can coordinate a key, even one that does not store it', () => {
-  const nodes = cluster(5, { n: 2 });
-  const outsider = preferenceOrder(state(nodes, 0).ring, 'wallet')[4]!;
-  const paid = invoke(nodes, outsider, pay(100));
-  deliverAll(nodes);
+  const nodes = new Cluster(5, { n: 2 });
+  const outsider = preferenceOrder(nodes.state(0).ring, 'wallet')[4]!;
+  const paid = nodes.perform(outsider, pay(100));
   expect(nodes.replies.get(paid)).toMatchObject({ outcome: 'ok', data: 500 });
-  expect(state(nodes, outsider).store.has('wallet')).toBe(false);
+  expect(nodes.state(outsider).store.has('wallet')).toBe(false);
 });
 
 test('§4.5 a write is successful once W - 1 others have answered the coordinator', () => {
-  const nodes = cluster(5, { write: 3 });
-  const id = invoke(nodes, 0, write(500));
-  deliver(nodes, 0, 1);
-  deliver(nodes, 1, 0);
+  const nodes = new Cluster(5, { write: 3 });
+  const id = nodes.invoke(0, write(500));
+  nodes.exchange(0, 1);
   expect(nodes.replies.get(id)).toBeUndefined();
-  deliver(nodes, 0, 2);
-  deliver(nodes, 2, 0);
+  nodes.exchange(0, 2);
   expect(nodes.replies.get(id)).toEqual({ outcome: 'ok', data: 500, answeredBy: [0, 1, 2] });
 });
 
 test('Cassandra: writes go to all replicas, reads to just enough', () => {
-  const nodes = cluster(5);
-  invoke(nodes, 0, write(500));
+  const nodes = new Cluster(5);
+  nodes.invoke(0, write(500));
   expect(nodes.flights.map(({ to }) => to).sort((x, y) => x - y)).toEqual([1, 2, 3, 4]);
-  deliverAll(nodes);
-  invoke(nodes, 0, read());
+  nodes.deliverAll();
+  nodes.invoke(0, read());
   expect(nodes.flights).toHaveLength(2);
 });
 
 test('readFanout all asks every live replica and still answers after R', () => {
-  const nodes = cluster(5, { readFanout: 'all' });
-  const id = invoke(nodes, 0, read());
+  const nodes = new Cluster(5, { readFanout: 'all' });
+  const id = nodes.invoke(0, read());
   expect(nodes.flights.map(({ to }) => to).sort((x, y) => x - y)).toEqual([1, 2, 3, 4]);
   for (const replica of [4, 3]) {
     expect(nodes.replies.get(id)).toBeUndefined();
-    deliver(nodes, 0, replica);
-    deliver(nodes, replica, 0);
+    nodes.exchange(0, replica);
   }
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
 test('writeFanout quorum sends a write to only W replicas', () => {
-  const nodes = cluster(5, { writeFanout: 'quorum' });
-  invoke(nodes, 0, write(500));
-  deliverAll(nodes);
-  expect(held(nodes).filter((data) => data === 500)).toHaveLength(3);
+  const nodes = new Cluster(5, { writeFanout: 'quorum' });
+  nodes.perform(0, write(500));
+  expect(nodes.held().filter((data) => data === 500)).toHaveLength(3);
 });
 
 test('§4.5 R + W > N: a read returns the last acknowledged write', () => {
-  const nodes = cluster(3, NO_REPAIR);
-  invoke(nodes, 0, write(500));
-  drop(nodes, 0, 2);
-  deliverAll(nodes);
-  const seen = invoke(nodes, 2, read());
-  deliverAll(nodes);
+  const nodes = new Cluster(3, NO_REPAIR);
+  nodes.invoke(0, write(500));
+  nodes.drop(0, 2);
+  nodes.deliverAll();
+  const seen = nodes.perform(2, read());
   expect(nodes.replies.get(seen)?.seen?.data).toBe(500);
 });
 
 test('an operation leaves no coordinator state or timer once every replica has replied', () => {
-  const nodes = cluster(3);
+  const nodes = new Cluster(3);
   for (const op of [write(500), pay(100), read()]) {
-    invoke(nodes, 0, op);
-    deliverAll(nodes);
-    expect(state(nodes, 0).coordinations.size).toBe(0);
+    nodes.perform(0, op);
+    expect(nodes.state(0).coordinations.size).toBe(0);
     expect([...nodes.timers[0]!.keys()].sort()).toEqual(['anti-entropy', 'heartbeat', 'hints']);
   }
 });
 
 test('R + W <= N: a read can miss an acknowledged write', () => {
-  const nodes = cluster(3, { ...NO_REPAIR, read: 'ONE', write: 'ONE' });
-  const wrote = invoke(nodes, 0, write(500));
+  const nodes = new Cluster(3, { ...NO_REPAIR, read: 'ONE', write: 'ONE' });
+  const wrote = nodes.invoke(0, write(500));
   expect(nodes.replies.get(wrote)?.outcome).toBe('ok');
-  const seen = invoke(nodes, 2, read());
+  const seen = nodes.invoke(2, read());
   expect(nodes.replies.get(seen)?.seen?.data).toBe(600);
 });
 
 test('R + W > N is not linearizable: of two reads during a write, the later can return the older value', () => {
-  const nodes = cluster(3, { readRepair: 'async' });
-  const wrote = invoke(nodes, 2, write(500));
-  const first = invoke(nodes, 2, read());
-  deliver(nodes, 2, 0, 'read-request');
-  deliver(nodes, 0, 2, 'read-reply');
+  const nodes = new Cluster(3, { readRepair: 'async' });
+  const wrote = nodes.invoke(2, write(500));
+  const first = nodes.invoke(2, read());
+  nodes.deliver(2, 0, 'read-request');
+  nodes.deliver(0, 2, 'read-reply');
   expect(nodes.replies.get(first)?.seen?.data).toBe(500);
   // The read repair of n0 and both replication messages are still in flight.
-  const second = invoke(nodes, 1, read());
-  deliver(nodes, 1, 0, 'read-request');
-  deliver(nodes, 0, 1, 'read-reply');
+  const second = nodes.invoke(1, read());
+  nodes.deliver(1, 0, 'read-request');
+  nodes.deliver(0, 1, 'read-reply');
   expect(nodes.replies.get(second)?.seen?.data).toBe(600);
   expect(nodes.replies.has(wrote)).toBe(false);
 });
 
 test('a write that timed out can surface later', () => {
-  const nodes = cluster(3, NO_REPAIR);
-  const wrote = invoke(nodes, 0, write(500));
-  drop(nodes, 0, 1);
-  drop(nodes, 0, 2);
-  timeout(nodes, 0, `operation/${wrote}`);
+  const nodes = new Cluster(3, NO_REPAIR);
+  const wrote = nodes.invoke(0, write(500));
+  nodes.drop(0, 1);
+  nodes.drop(0, 2);
+  nodes.timeout(0, `operation/${wrote}`);
   expect(nodes.replies.get(wrote)).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  const seen = invoke(nodes, 0, read());
-  deliverAll(nodes);
+  const seen = nodes.perform(0, read());
   expect(nodes.replies.get(seen)?.seen).toEqual({ id: wrote, data: 500 });
 });
 
 test('a quorum is not a lock: two concurrent payments at QUORUM both succeed from the same balance', () => {
-  const nodes = cluster(3);
-  const both = [invoke(nodes, 0, pay(400)), invoke(nodes, 1, pay(300))];
-  deliverAll(nodes);
+  const nodes = new Cluster(3);
+  const both = [nodes.invoke(0, pay(400)), nodes.invoke(1, pay(300))];
+  nodes.deliverAll();
   expect(both.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'ok']);
   expect(both.map((id) => nodes.replies.get(id)?.seen?.data)).toEqual([600, 600]);
-  expect(new Set(held(nodes)).size).toBe(1);
+  expect(new Set(nodes.held()).size).toBe(1);
 });
 
 test('two concurrent compare-and-sets at QUORUM can both succeed', () => {
-  const nodes = cluster(3);
-  const both = [invoke(nodes, 0, cas(0, 1)), invoke(nodes, 1, cas(0, 2))];
-  deliverAll(nodes);
+  const nodes = new Cluster(3);
+  const both = [nodes.invoke(0, cas(0, 1)), nodes.invoke(1, cas(0, 2))];
+  nodes.deliverAll();
   expect(both.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'ok']);
 });
 
 test('at R = W = 1, payments through one coordinator are applied serially', () => {
-  const nodes = cluster(3, ALWAYS_AN_ANSWER);
-  const ids = [pay(400), pay(400)].map((op) => invoke(nodes, 0, op));
+  const nodes = new Cluster(3, ALWAYS_AN_ANSWER);
+  const ids = [pay(400), pay(400)].map((op) => nodes.invoke(0, op));
   expect(ids.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'declined']);
 });
 
 test('Cassandra: a request without a reachable quorum fails before any message is sent', () => {
-  const nodes = cluster(5);
-  run(nodes, SECOND, ISLAND);
+  const nodes = new Cluster(5);
+  nodes.run(SECOND, ISLAND);
   for (const op of [read(), write(1), pay(1), cas(0, 1)]) {
-    const id = invoke(nodes, 0, op);
+    const id = nodes.invoke(0, op);
     expect(nodes.flights).toEqual([]);
     expect(nodes.replies.get(id)).toMatchObject({
       outcome: 'failed',
@@ -204,72 +185,69 @@ test('Cassandra: a request without a reachable quorum fails before any message i
       gathered: { have: 2, of: 5, need: 3 },
     });
   }
-  expect(held(nodes)).toEqual([600, 600, 600, 600, 600]);
+  expect(nodes.held()).toEqual([600, 600, 600, 600, 600]);
 });
 
 test('Cassandra: write time-out 2 s, read time-out 5 s', () => {
-  const nodes = cluster(3);
+  const nodes = new Cluster(3);
   const alone = groups([0], [1], [2]);
-  const [wrote, saw] = [invoke(nodes, 0, write(500)), invoke(nodes, 1, read())];
-  run(nodes, 2 * SECOND - 1, alone);
+  const [wrote, saw] = [nodes.invoke(0, write(500)), nodes.invoke(1, read())];
+  nodes.run(2 * SECOND - 1, alone);
   expect(nodes.replies.size).toBe(0);
-  run(nodes, 1, alone);
+  nodes.run(1, alone);
   expect(nodes.replies.get(wrote)).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  run(nodes, 3 * SECOND, alone);
+  nodes.run(3 * SECOND, alone);
   expect(nodes.replies.get(saw)).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
 });
 
 test('Cassandra: a hint does not count towards ONE and above', () => {
-  const nodes = cluster(4, { n: 2, read: 'ONE', write: 'ONE', quorum: 'strict' });
-  const [a, b, ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
+  const nodes = new Cluster(4, { n: 2, read: 'ONE', write: 'ONE', quorum: 'strict' });
+  const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
-  run(nodes, SECOND, ownersCutOff);
-  const id = invoke(nodes, others[0]!, write(500));
+  nodes.run(SECOND, ownersCutOff);
+  const id = nodes.invoke(others[0]!, write(500));
   expect(nodes.replies.get(id)).toMatchObject({ outcome: 'failed', why: 'no-quorum' });
-  expect(hintsAt(nodes, others[0]!)).toBe(0);
+  expect(nodes.hintsAt(others[0]!)).toBe(0);
 });
 
 test('§4.6 sloppy quorum: with the owners unreachable, the first n healthy replicas accept a write', () => {
-  const nodes = cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2 });
-  const [a, b, ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
+  const nodes = new Cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2 });
+  const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
-  run(nodes, SECOND, ownersCutOff);
-  const id = invoke(nodes, others[0]!, write(500));
-  run(nodes, 100 * MS, ownersCutOff);
+  nodes.run(SECOND, ownersCutOff);
+  const id = nodes.invoke(others[0]!, write(500));
+  nodes.run(100 * MS, ownersCutOff);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
-  expect(others.map((replica) => state(nodes, replica).store.has('wallet'))).toEqual([
-    false,
-    false,
-  ]);
+  expect(others.map((replica) => nodes.state(replica).store.has('wallet'))).toEqual([false, false]);
   const owners = others.flatMap((replica) =>
-    dynamoProtocol.hintsFor(state(nodes, replica)).map(({ owner }) => owner),
+    dynamoProtocol.hintsFor(nodes.state(replica)).map(({ owner }) => owner),
   );
   expect(owners.sort((x, y) => x - y)).toEqual([a!, b!].sort((x, y) => x - y));
-  const seen = invoke(nodes, others[1]!, read());
-  run(nodes, 100 * MS, ownersCutOff);
+  const seen = nodes.invoke(others[1]!, read());
+  nodes.run(100 * MS, ownersCutOff);
   expect(nodes.replies.get(seen)?.seen?.data).toBe(500);
-  run(nodes, SECOND);
+  nodes.run(SECOND);
   expect(
-    [a, b].map((replica) => dynamoProtocol.held(state(nodes, replica!), 'wallet').data),
+    [a, b].map((replica) => dynamoProtocol.held(nodes.state(replica!), 'wallet').data),
   ).toEqual([500, 500]);
-  expect(others.map((replica) => hintsAt(nodes, replica))).toEqual([0, 0]);
+  expect(others.map((replica) => nodes.hintsAt(replica))).toEqual([0, 0]);
 });
 
 test('Cassandra: the coordinator stores hints for suspected replicas and for those that time out', () => {
-  const nodes = cluster(5);
-  run(nodes, SECOND, ISLAND);
-  invoke(nodes, 2, write(500));
-  expect(dynamoProtocol.hintsFor(state(nodes, 2)).map(({ owner }) => owner)).toEqual(
+  const nodes = new Cluster(5);
+  nodes.run(SECOND, ISLAND);
+  nodes.invoke(2, write(500));
+  expect(dynamoProtocol.hintsFor(nodes.state(2)).map(({ owner }) => owner)).toEqual(
     expect.arrayContaining([0, 1]),
   );
   // n4 is unreachable but not yet suspected, so its hint is stored at the write timeout.
-  drop(nodes, 2, 4);
-  run(nodes, 2 * SECOND, groups([0, 1], [2, 3], [4]));
-  expect(hintsAt(nodes, 2)).toBe(3);
+  nodes.drop(2, 4);
+  nodes.run(2 * SECOND, groups([0, 1], [2, 3], [4]));
+  expect(nodes.hintsAt(2)).toBe(3);
 });
 
 test('Cassandra: no new hints are stored after three hours, but existing hints are still delivered', () => {
-  const nodes = cluster(2, {
+  const nodes = new Cluster(2, {
     read: 'ONE',
     write: 'ONE',
     heartbeat: 60 * SECOND,
@@ -278,32 +256,32 @@ test('Cassandra: no new hints are stored after three hours, but existing hints a
     antiEntropyInterval: 0,
   });
   const apart = groups([0], [1]);
-  run(nodes, 180 * SECOND, apart);
-  invoke(nodes, 0, write(500));
-  run(nodes, 3 * 3600 * SECOND - 200 * SECOND, apart);
-  invoke(nodes, 0, write(5, 'early'));
-  run(nodes, 200 * SECOND, apart);
-  invoke(nodes, 0, write(7, 'late'));
-  expect(notesOf(nodes, 'no-hint')).toMatchObject([{ owner: 1, key: 'late' }]);
-  run(nodes, 24 * 3600 * SECOND, apart);
-  expect(hintsAt(nodes, 0)).toBe(2);
-  run(nodes, 120 * SECOND);
-  expect(hintsAt(nodes, 0)).toBe(0);
+  nodes.run(180 * SECOND, apart);
+  nodes.invoke(0, write(500));
+  nodes.run(3 * 3600 * SECOND - 200 * SECOND, apart);
+  nodes.invoke(0, write(5, 'early'));
+  nodes.run(200 * SECOND, apart);
+  nodes.invoke(0, write(7, 'late'));
+  expect(nodes.notesOf('no-hint')).toMatchObject([{ owner: 1, key: 'late' }]);
+  nodes.run(24 * 3600 * SECOND, apart);
+  expect(nodes.hintsAt(0)).toBe(2);
+  nodes.run(120 * SECOND);
+  expect(nodes.hintsAt(0)).toBe(0);
   const here = ['wallet', 'early', 'late'].map(
-    (key) => dynamoProtocol.held(state(nodes, 1), key).data,
+    (key) => dynamoProtocol.held(nodes.state(1), key).data,
   );
   expect(here).toEqual([500, 5, null]);
 });
 
 test('a fallback replica stores a sloppy-quorum write even after the hint window has expired', () => {
-  const nodes = cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2, hintWindow: SECOND });
-  const [a, b, ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
+  const nodes = new Cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2, hintWindow: SECOND });
+  const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
-  run(nodes, 10 * SECOND, ownersCutOff);
-  const id = invoke(nodes, others[0]!, write(500));
-  run(nodes, SECOND, ownersCutOff);
+  nodes.run(10 * SECOND, ownersCutOff);
+  const id = nodes.invoke(others[0]!, write(500));
+  nodes.run(SECOND, ownersCutOff);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
-  run(nodes, 2 * SECOND);
-  const here = [a, b].map((replica) => dynamoProtocol.held(state(nodes, replica!), 'wallet').data);
+  nodes.run(2 * SECOND);
+  const here = [a, b].map((replica) => dynamoProtocol.held(nodes.state(replica!), 'wallet').data);
   expect(here).toEqual([500, 500]);
 });

@@ -6,23 +6,17 @@ import { createRaft } from '../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import * as dynamo from '../trace/dynamo/cluster.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
 
 function compacted(): Cluster {
-  const cluster = new Cluster({ size: 2, settings: { snapshotAfter: 4 } });
-  cluster.elect(0);
-  for (let data = 1; data <= 8; data++) {
-    cluster.invoke(0, { f: 'write', key: 'x', data });
-    cluster.stabilize();
-  }
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  const cluster = elected({ size: 2, settings: { snapshotAfter: 4 } });
+  for (let data = 1; data <= 8; data++) cluster.perform(0, { f: 'write', key: 'x', data });
+  cluster.heartbeat(0);
   return cluster;
 }
 
 test('pre-votes that arrive after the leader is heard from again do not start an election', () => {
-  const cluster = new Cluster({ size: 5 });
-  cluster.elect(0);
+  const cluster = elected({ size: 5 });
   cluster.now += SECOND;
   cluster.timeout(1);
   for (const id of [2, 3, 4]) cluster.deliver(1, id, 'pre-vote');
@@ -83,40 +77,43 @@ test('a replica’s preset initial term and log survive a crash', () => {
 });
 
 test('a retried read is answered again while other replicas have not yet replied', () => {
-  const nodes = dynamo.cluster(3, { read: 'ONE', readFanout: 'all' });
-  const id = dynamo.invoke(nodes, 0, dynamo.read());
+  const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
+  const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;
-  dynamo.deliver(nodes, 0, 1);
-  dynamo.deliver(nodes, 1, 0);
+  nodes.deliver(0, 1);
+  nodes.deliver(1, 0);
   expect(answers()).toBe(1);
-  dynamo.retry(nodes, 0, id, dynamo.read());
-  dynamo.deliverAll(nodes);
+  nodes.retry(0, id, dynamo.read());
+  nodes.deliverAll();
   expect(answers()).toBe(2);
 });
 
 test('a read repair acknowledged after its read timed out sends no second reply', () => {
-  const nodes = dynamo.cluster(3, { read: 'ALL', readRepair: 'blocking', hintedHandoff: false });
-  dynamo.invoke(nodes, 0, dynamo.write(500));
-  dynamo.drop(nodes, 0, 2);
-  dynamo.deliverAll(nodes);
-  const id = dynamo.invoke(nodes, 0, dynamo.read());
+  const nodes = new dynamo.Cluster(3, {
+    read: 'ALL',
+    readRepair: 'blocking',
+    hintedHandoff: false,
+  });
+  nodes.invoke(0, dynamo.write(500));
+  nodes.drop(0, 2);
+  nodes.deliverAll();
+  const id = nodes.invoke(0, dynamo.read());
   for (const replica of [1, 2]) {
-    dynamo.deliver(nodes, 0, replica);
-    dynamo.deliver(nodes, replica, 0);
+    nodes.deliver(0, replica);
+    nodes.deliver(replica, 0);
   }
-  dynamo.deliver(nodes, 0, 2, 'read-repair');
-  dynamo.timeout(nodes, 0, `operation/${id}`);
+  nodes.deliver(0, 2, 'read-repair');
+  nodes.timeout(0, `operation/${id}`);
   const answered = nodes.log.filter((line) => line.includes('answer')).length;
-  dynamo.deliver(nodes, 2, 0, 'read-repair-ack');
+  nodes.deliver(2, 0, 'read-repair-ack');
   expect(nodes.log.filter((line) => line.includes('answer'))).toHaveLength(answered);
-  expect(dynamo.held(nodes)).toEqual([500, 500, 500]);
+  expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
 test('a write from a replica with a slow clock supersedes the version that the replica holds', () => {
-  const nodes = dynamo.cluster(3, {}, [0, -SECOND / 2]);
+  const nodes = new dynamo.Cluster(3, {}, [0, -SECOND / 2]);
   for (const [replica, data] of [500, 400].entries()) {
-    dynamo.invoke(nodes, replica, dynamo.write(data));
-    dynamo.deliverAll(nodes);
+    nodes.perform(replica, dynamo.write(data));
   }
-  expect(dynamo.held(nodes)).toEqual([400, 400, 400]);
+  expect(nodes.held()).toEqual([400, 400, 400]);
 });

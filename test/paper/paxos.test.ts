@@ -5,33 +5,11 @@ import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { acceptorOf } from '../../src/engine/protocol/dynamo/paxos/acceptor.ts';
 import { backOffRange } from '../../src/engine/protocol/dynamo/paxos/back-off.ts';
 import type { DynamoStep } from '../../src/engine/protocol/dynamo/types.ts';
-import {
-  MS,
-  SECOND,
-  cas,
-  crash,
-  deliver,
-  deliverAll,
-  groups,
-  held,
-  hintsAt,
-  invoke,
-  notesOf,
-  pay,
-  read,
-  restart,
-  retry,
-  run,
-  state,
-  sync,
-  timeout,
-  write,
-} from '../trace/dynamo/cluster.ts';
+import { MS, SECOND, cas, groups, pay, read, write } from '../trace/dynamo/cluster.ts';
 import type { Cluster } from '../trace/dynamo/cluster.ts';
 import {
   balanceAt,
   chosenValueSurvives,
-  exchange,
   inFlight,
   onlyOneRivalPays,
   proposePayment,
@@ -39,8 +17,8 @@ import {
   withhold,
 } from './paxos-steps.ts';
 
-const acceptor = (nodes: Cluster, replica: number) => acceptorOf(state(nodes, replica), 'wallet');
-const ballots = (nodes: Cluster) => notesOf(nodes, 'paxos-prepared').map(({ ballot }) => ballot);
+const acceptor = (nodes: Cluster, replica: number) => acceptorOf(nodes.state(replica), 'wallet');
+const ballots = (nodes: Cluster) => nodes.notesOf('paxos-prepared').map(({ ballot }) => ballot);
 const kindsInFlight = (nodes: Cluster) => [
   ...new Set(nodes.flights.map(({ message }) => message.kind)),
 ];
@@ -49,10 +27,10 @@ const WITHOUT_N0 = groups([1, 2]);
 describe('an acceptor', () => {
   test('promises a ballot, and then rejects a lower Prepare with the ballot it has promised', () => {
     const nodes = serial();
-    invoke(nodes, 0, pay(100));
-    invoke(nodes, 2, pay(100));
-    deliver(nodes, 2, 1);
-    deliver(nodes, 0, 1);
+    nodes.invoke(0, pay(100));
+    nodes.invoke(2, pay(100));
+    nodes.deliver(2, 1);
+    nodes.deliver(0, 1);
     expect(inFlight(nodes, 'paxos-promise')).toMatchObject([{ to: 2 }]);
     expect(inFlight(nodes, 'paxos-reject')).toMatchObject([
       { to: 0, message: { promised: [1000, 2] } },
@@ -66,7 +44,7 @@ describe('an acceptor', () => {
   test('accepts a proposal whose Prepare it never saw, and raises its promise to it', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
-    deliver(nodes, 0, 2, 'paxos-propose');
+    nodes.deliver(0, 2, 'paxos-propose');
     expect(acceptor(nodes, 2)).toMatchObject({
       promised: [1000, 0],
       accepted: { ballot: [1000, 0] },
@@ -76,8 +54,8 @@ describe('an acceptor', () => {
   test('does not store an accepted version until it is committed', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
-    deliver(nodes, 0, 1, 'paxos-propose');
-    expect(held(nodes)).toEqual([600, 600, 600]);
+    nodes.deliver(0, 1, 'paxos-propose');
+    expect(nodes.held()).toEqual([600, 600, 600]);
   });
 
   test.each([
@@ -88,12 +66,12 @@ describe('an acceptor', () => {
     'answers %s only after a sync, even with a periodic commit log',
     (asks, answer, before) => {
       const nodes = serial(3, { commitLog: 'periodic' });
-      invoke(nodes, 0, pay(400));
-      for (const kind of before) exchange(nodes, 0, 1, kind);
+      nodes.invoke(0, pay(400));
+      for (const kind of before) nodes.exchange(0, 1, kind);
       nodes.disk = 'manual';
-      deliver(nodes, 0, 1, asks);
+      nodes.deliver(0, 1, asks);
       expect(inFlight(nodes, answer)).toEqual([]);
-      sync(nodes, 1);
+      nodes.sync(1);
       expect(inFlight(nodes, answer)).toHaveLength(1);
     },
   );
@@ -101,12 +79,12 @@ describe('an acceptor', () => {
   test('remembers its promise and its accepted proposal after a crash', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
-    deliver(nodes, 0, 1, 'paxos-propose');
+    nodes.deliver(0, 1, 'paxos-propose');
     withhold(nodes);
-    invoke(nodes, 2, read());
-    deliver(nodes, 2, 1);
-    crash(nodes, 1);
-    restart(nodes, 1);
+    nodes.invoke(2, read());
+    nodes.deliver(2, 1);
+    nodes.crash(1);
+    nodes.restart(1);
     expect(acceptor(nodes, 1)).toMatchObject({
       promised: [1000, 2],
       accepted: { ballot: [1000, 0] },
@@ -116,13 +94,13 @@ describe('an acceptor', () => {
   test('keeps a newer proposal when an old Commit arrives late', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 100);
-    exchange(nodes, 0, 1, 'paxos-propose');
+    nodes.exchange(0, 1, 'paxos-propose');
     const late = inFlight(nodes, 'paxos-commit');
-    deliverAll(nodes);
+    nodes.deliverAll();
     proposePayment(nodes, 2, 200);
-    deliver(nodes, 2, 1, 'paxos-propose');
+    nodes.deliver(2, 1, 'paxos-propose');
     nodes.flights.push(...late);
-    deliver(nodes, 0, 1, 'paxos-commit');
+    nodes.deliver(0, 1, 'paxos-commit');
     expect(acceptor(nodes, 1)).toMatchObject({
       accepted: { version: { value: { data: 300 } } },
       committed: false,
@@ -133,54 +111,54 @@ describe('an acceptor', () => {
 describe('a proposer', () => {
   test('waits for a majority in each of four rounds, and answers only after the commit', () => {
     const nodes = serial(5);
-    const id = invoke(nodes, 0, pay(400));
+    const id = nodes.invoke(0, pay(400));
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose', 'paxos-commit'] as const) {
-      exchange(nodes, 0, 1, kind);
+      nodes.exchange(0, 1, kind);
       // Two of five have answered: nothing new has been sent.
       expect(nodes.flights.at(-1)!.message.kind).toBe(kind);
       expect(nodes.replies.has(id)).toBe(false);
-      exchange(nodes, 0, 2, kind);
+      nodes.exchange(0, 2, kind);
     }
     expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', data: 200, seen: { data: 600 } });
-    expect(held(nodes)).toEqual([200, 200, 200, 600, 600]);
+    expect(nodes.held()).toEqual([200, 200, 200, 600, 600]);
   });
 
   test('counts a duplicated answer once', () => {
     const nodes = serial(5);
-    invoke(nodes, 0, pay(400));
-    deliver(nodes, 0, 1);
+    nodes.invoke(0, pay(400));
+    nodes.deliver(0, 1);
     const [promise] = inFlight(nodes, 'paxos-promise');
     withhold(nodes);
     nodes.flights.push(promise!, promise!);
-    deliverAll(nodes);
-    expect(notesOf(nodes, 'paxos-promised')).toEqual([]);
+    nodes.deliverAll();
+    expect(nodes.notesOf('paxos-promised')).toEqual([]);
   });
 
   test('ignores a promise for its earlier ballot', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, pay(400));
-    invoke(nodes, 2, read());
-    deliver(nodes, 0, 1);
+    const id = nodes.invoke(0, pay(400));
+    nodes.invoke(2, read());
+    nodes.deliver(0, 1);
     const old = inFlight(nodes, 'paxos-promise');
-    deliver(nodes, 0, 2);
-    deliver(nodes, 2, 0, 'paxos-reject');
-    timeout(nodes, 0, `paxos/back-off/${id}`);
+    nodes.deliver(0, 2);
+    nodes.deliver(2, 0, 'paxos-reject');
+    nodes.timeout(0, `paxos/back-off/${id}`);
     withhold(nodes);
     nodes.flights.push(...old);
-    deliverAll(nodes);
-    expect(notesOf(nodes, 'paxos-promised')).toEqual([]);
+    nodes.deliverAll();
+    expect(nodes.notesOf('paxos-promised')).toEqual([]);
   });
 
   test('syncs its ballot before using it, and never uses it again, though its clock goes back', () => {
     const nodes = serial(4, { outside: [0] });
     nodes.disk = 'manual';
-    invoke(nodes, 0, pay(100));
+    nodes.invoke(0, pay(100));
     expect(nodes.flights).toEqual([]);
-    sync(nodes, 0);
-    crash(nodes, 0);
+    nodes.sync(0);
+    nodes.crash(0);
     nodes.clockOffsets[0] = -500 * MS;
-    restart(nodes, 0);
-    invoke(nodes, 0, pay(100));
+    nodes.restart(0);
+    nodes.invoke(0, pay(100));
     expect(ballots(nodes)).toEqual([
       [1000, 0],
       [1001, 0],
@@ -203,20 +181,18 @@ describe('a proposer', () => {
 
   test('computes a payment from what a majority returns, not from its own stale version', () => {
     const nodes = serial(3, { hintedHandoff: false });
-    invoke(nodes, 1, pay(400));
-    deliverAll(nodes, WITHOUT_N0);
+    nodes.perform(1, pay(400), WITHOUT_N0);
     nodes.now += MS;
-    const id = invoke(nodes, 0, pay(50));
-    deliverAll(nodes);
+    const id = nodes.perform(0, pay(50));
     expect(nodes.replies.get(id)).toMatchObject({ seen: { data: 200 }, data: 150 });
   });
 
   test('brings a commit that only one acceptor has to a majority before it proposes', () => {
     const nodes = serial(3, { hintedHandoff: false });
     proposePayment(nodes, 0, 400);
-    exchange(nodes, 0, 1, 'paxos-propose');
+    nodes.exchange(0, 1, 'paxos-propose');
     withhold(nodes);
-    expect(held(nodes)).toEqual([200, 600, 600]);
+    expect(nodes.held()).toEqual([200, 600, 600]);
     expect(balanceAt(nodes, 1, groups([0, 1]))).toBe(200);
     nodes.now += 5 * MS;
     expect(balanceAt(nodes, 2, WITHOUT_N0)).toBe(200);
@@ -224,21 +200,19 @@ describe('a proposer', () => {
 
   test('after losing waits, then tries above the winner’s ballot, though its clock is behind', () => {
     const nodes = serial(3, {}, [0, 0, 60 * SECOND]);
-    invoke(nodes, 2, pay(100));
-    deliverAll(nodes, WITHOUT_N0);
-    const id = invoke(nodes, 0, pay(100));
-    deliverAll(nodes);
-    expect(notesOf(nodes, 'paxos-lost')).toMatchObject([{ operation: id, higher: [61_000, 2] }]);
+    nodes.perform(2, pay(100), WITHOUT_N0);
+    const id = nodes.perform(0, pay(100));
+    expect(nodes.notesOf('paxos-lost')).toMatchObject([{ operation: id, higher: [61_000, 2] }]);
     expect(nodes.replies.has(id)).toBe(false);
-    run(nodes, 50 * MS);
+    nodes.run(50 * MS);
     expect(ballots(nodes).at(-1)).toEqual([61_001, 0]);
-    expect(held(nodes)).toEqual([400, 400, 400]);
+    expect(nodes.held()).toEqual([400, 400, 400]);
   });
 
   test('draws its wait from a range that doubles with each loss, up to a quarter of the time-out', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, pay(100));
-    const step = { state: state(nodes, 0), config: nodes.config } as DynamoStep;
+    const id = nodes.invoke(0, pay(100));
+    const step = { state: nodes.state(0), config: nodes.config } as DynamoStep;
     const proposer = step.state.paxos.proposers.get(id)!;
     const ranges = [0, 1, 40].map((losses) => backOffRange(step, { ...proposer, losses }));
     expect(ranges).toEqual([
@@ -250,8 +224,8 @@ describe('a proposer', () => {
 
   test('refuses before sending anything if it knows that no majority is alive', () => {
     const nodes = serial();
-    run(nodes, SECOND, WITHOUT_N0);
-    const id = invoke(nodes, 0, read());
+    nodes.run(SECOND, WITHOUT_N0);
+    const id = nodes.invoke(0, read());
     expect(nodes.replies.get(id)).toMatchObject({ outcome: 'failed', why: 'no-quorum' });
     expect(nodes.flights).toEqual([]);
   });
@@ -260,18 +234,18 @@ describe('a proposer', () => {
     const nodes = serial();
     const id = proposePayment(nodes, 0, 400);
     withhold(nodes);
-    run(nodes, 3 * SECOND);
+    nodes.run(3 * SECOND);
     expect(nodes.replies.get(id)?.outcome).toBe('unknown');
     expect(balanceAt(nodes, 0)).toBe(200);
   });
 
   test('leaves a hint for a replica that misses the commit', () => {
     const nodes = serial();
-    invoke(nodes, 1, pay(400));
-    run(nodes, 3 * SECOND, WITHOUT_N0);
-    expect(hintsAt(nodes, 1)).toBe(1);
-    run(nodes, 2 * SECOND);
-    expect(held(nodes)).toEqual([200, 200, 200]);
+    nodes.invoke(1, pay(400));
+    nodes.run(3 * SECOND, WITHOUT_N0);
+    expect(nodes.hintsAt(1)).toBe(1);
+    nodes.run(2 * SECOND);
+    expect(nodes.held()).toEqual([200, 200, 200]);
   });
 });
 
@@ -284,8 +258,7 @@ describe('an operation that writes nothing (CASSANDRA-12126)', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
     withhold(nodes);
-    const id = invoke(nodes, 2, op);
-    deliverAll(nodes, WITHOUT_N0);
+    const id = nodes.perform(2, op, WITHOUT_N0);
     expect(nodes.replies.get(id)).toMatchObject({ outcome, seen: { data: 600 } });
     nodes.now += 5 * MS;
     expect(balanceAt(nodes, 0, groups([0, 1]))).toBe(600);
@@ -293,10 +266,10 @@ describe('an operation that writes nothing (CASSANDRA-12126)', () => {
 
   test('takes three rounds, since there is nothing to commit', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, read());
+    const id = nodes.invoke(0, read());
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose'] as const) {
       expect(nodes.replies.has(id)).toBe(false);
-      exchange(nodes, 0, 1, kind);
+      nodes.exchange(0, 1, kind);
     }
     expect(nodes.replies.get(id)?.outcome).toBe('ok');
     expect(kindsInFlight(nodes)).not.toContain('paxos-commit');
@@ -306,40 +279,34 @@ describe('an operation that writes nothing (CASSANDRA-12126)', () => {
 describe('a retry', () => {
   test('at another coordinator gets the first reply, even after other writes', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, pay(100));
-    deliverAll(nodes);
-    invoke(nodes, 1, pay(50));
-    deliverAll(nodes);
+    const id = nodes.perform(0, pay(100));
+    nodes.perform(1, pay(50));
     balanceAt(nodes, 1);
     nodes.replies.clear();
-    retry(nodes, 2, id, pay(100));
-    deliverAll(nodes);
+    nodes.retry(2, id, pay(100));
+    nodes.deliverAll();
     expect(nodes.replies.get(id)).toMatchObject({ outcome: 'ok', seen: { data: 600 }, data: 500 });
-    expect(held(nodes)).toEqual([450, 450, 450]);
+    expect(nodes.held()).toEqual([450, 450, 450]);
   });
 
   test('of a declined payment stays declined when the balance has grown', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, pay(700));
-    deliverAll(nodes);
-    invoke(nodes, 1, write(1000));
-    deliverAll(nodes);
+    const id = nodes.perform(0, pay(700));
+    nodes.perform(1, write(1000));
     nodes.replies.clear();
-    retry(nodes, 2, id, pay(700));
-    deliverAll(nodes);
+    nodes.retry(2, id, pay(700));
+    nodes.deliverAll();
     expect(nodes.replies.get(id)?.outcome).toBe('declined');
-    expect(held(nodes)).toEqual([1000, 1000, 1000]);
+    expect(nodes.held()).toEqual([1000, 1000, 1000]);
   });
 
   test('that arrives after the client’s next payment has no effect', () => {
     const nodes = serial();
-    const id = invoke(nodes, 0, pay(100));
-    deliverAll(nodes);
-    invoke(nodes, 0, pay(50));
-    deliverAll(nodes);
-    retry(nodes, 2, id, pay(100));
-    deliverAll(nodes);
-    expect(held(nodes)).toEqual([450, 450, 450]);
+    const id = nodes.perform(0, pay(100));
+    nodes.perform(0, pay(50));
+    nodes.retry(2, id, pay(100));
+    nodes.deliverAll();
+    expect(nodes.held()).toEqual([450, 450, 450]);
   });
 });
 
@@ -349,10 +316,10 @@ describe('LOCAL_SERIAL', () => {
 
   test('asks only its own region, and commits to all regions', () => {
     const nodes = serial(6, LOCAL);
-    invoke(nodes, 0, pay(400));
+    nodes.invoke(0, pay(400));
     expect(nodes.flights.map(({ to }) => to).toSorted((a, b) => a - b)).toEqual([1, 2]);
-    deliverAll(nodes);
-    expect(held(nodes)).toEqual([200, 200, 200, 200, 200, 200]);
+    nodes.deliverAll();
+    expect(nodes.held()).toEqual([200, 200, 200, 200, 200, 200]);
     expect(acceptor(nodes, 3).accepted).toBeNull();
   });
 
@@ -361,15 +328,15 @@ describe('LOCAL_SERIAL', () => {
     ['two regions', 3, ['ok', 'ok']],
   ])('two payments of 400 from 600 at once in %s', (_, rival, outcomes) => {
     const nodes = serial(6, LOCAL);
-    const ids = [invoke(nodes, 0, pay(400)), invoke(nodes, rival, pay(400))];
-    run(nodes, SECOND);
+    const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];
+    nodes.run(SECOND);
     expect(ids.map((id) => nodes.replies.get(id)!.outcome).toSorted()).toEqual(outcomes);
   });
 
   test('does not forward a request to a coordinator in another region', () => {
     const nodes = serial(6, { ...LOCAL, outside: [0], membersCoordinate: true });
-    run(nodes, SECOND, groups([0, 3, 4, 5]));
-    const id = invoke(nodes, 0, pay(400));
+    nodes.run(SECOND, groups([0, 3, 4, 5]));
+    const id = nodes.invoke(0, pay(400));
     expect(nodes.replies.get(id)?.why).toBe('no-quorum');
   });
 });
@@ -377,9 +344,9 @@ describe('LOCAL_SERIAL', () => {
 test('a clone of a replica in mid-round is not changed by later steps', () => {
   const nodes = serial();
   proposePayment(nodes, 0, 400);
-  const clone = dynamoProtocol.clone(state(nodes, 0));
+  const clone = dynamoProtocol.clone(nodes.state(0));
   const before = structuredClone(clone.paxos);
-  exchange(nodes, 0, 1, 'paxos-propose');
-  invoke(nodes, 0, read());
+  nodes.exchange(0, 1, 'paxos-propose');
+  nodes.invoke(0, read());
   expect(clone.paxos).toEqual(before);
 });

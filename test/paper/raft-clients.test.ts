@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { read, write } from './raft-logs.ts';
 
-const read = { f: 'read', key: 'x' } as const;
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const pay = (amount: number) =>
   ({ f: 'update', key: 'x', change: { kind: 'pay', amount } }) as const;
 const answers = (cluster: Cluster, id: number): Reply[] =>
@@ -18,8 +17,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
   test('(1) a read waits until the leader has committed the no-op of its term', () => {
     const cluster = new Cluster({ size: 3, settings: { preVote: false } });
     cluster.timeout(0);
-    cluster.deliver(0, 1);
-    cluster.deliver(1, 0);
+    cluster.exchange(0, 1);
     const id = cluster.invoke(0, read);
     expect(cluster.state(0).role).toMatchObject({ reads: [{ readIndex: -1 }] });
     cluster.stabilize();
@@ -27,74 +25,58 @@ describe('ReadIndex (dissertation 6.4)', () => {
   });
 
   test('(2) the read index is the commit index at the start of the read', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
-    cluster.invoke(0, write(7));
-    cluster.stabilize();
+    const cluster = elected({ size: 3 });
+    cluster.perform(0, write(7));
     cluster.invoke(0, read);
     expect(cluster.state(0).role).toMatchObject({ reads: [{ readIndex: 2 }] });
   });
 
   test('(3) a read waits for a majority to acknowledge a heartbeat sent after it began', () => {
-    const cluster = new Cluster({ size: 5 });
-    cluster.elect(0);
+    const cluster = elected({ size: 5 });
     cluster.timeout(0, 'heartbeat');
     for (const to of [1, 2, 3, 4]) cluster.deliver(0, to);
     const id = cluster.invoke(0, read);
     for (const from of [1, 2, 3, 4]) cluster.deliver(from, 0);
     expect(answers(cluster, id)).toEqual([]);
-    cluster.deliver(0, 3);
-    cluster.deliver(3, 0);
+    cluster.exchange(0, 3);
     expect(answers(cluster, id)).toEqual([]);
-    cluster.deliver(0, 4);
-    cluster.deliver(4, 0);
+    cluster.exchange(0, 4);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
   test('(4) a read is answered from a state that has applied the read index', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
-    cluster.invoke(0, write(7));
-    cluster.stabilize();
-    const id = cluster.invoke(1, read, 1);
-    cluster.stabilize();
+    const cluster = elected({ size: 3 });
+    cluster.perform(0, write(7));
+    const id = cluster.perform(1, read, 1);
     expect(answers(cluster, id)).toMatchObject([
       { outcome: 'ok', seen: { data: 7 }, answeredBy: [0] },
     ]);
   });
 
   test('a deposed leader does not answer from its own state', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
+    const cluster = elected({ size: 3 });
     cluster.cut([0], [1, 2]);
     cluster.now = 200_000;
     cluster.elect(1);
     cluster.invoke(1, write(7));
-    const id = cluster.invoke(0, read, 1);
-    cluster.stabilize();
+    const id = cluster.perform(0, read, 1);
     cluster.heal();
-    cluster.timeout(0, 'heartbeat');
-    cluster.stabilize();
+    cluster.heartbeat(0);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'stepped-down' }]);
   });
 
   test('a read appends no log entry', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
-    cluster.invoke(0, read);
-    cluster.stabilize();
+    const cluster = elected({ size: 3 });
+    cluster.perform(0, read);
     expect(cluster.state(0).log.length).toBe(2);
   });
 });
 
 describe('sessions (§8, dissertation 6.3)', () => {
   test('a retried operation applies once and gets the same reply', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 } });
-    cluster.elect(0);
-    const id = cluster.invoke(0, pay(100), 0, 4);
-    cluster.stabilize();
-    cluster.invoke(1, pay(100), 0, 4);
-    cluster.stabilize();
+    const cluster = elected({ size: 3, initial: { x: 500 } });
+    const id = cluster.perform(0, pay(100), 0, 4);
+    cluster.perform(1, pay(100), 0, 4);
     expect(cluster.value(0)).toBe(400);
     const [first, second] = answers(cluster, id);
     expect(second).toEqual(first);
@@ -102,20 +84,16 @@ describe('sessions (§8, dissertation 6.3)', () => {
   });
 
   test('a retry while the original is in flight appends no second entry', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 } });
-    cluster.elect(0);
+    const cluster = elected({ size: 3, initial: { x: 500 } });
     cluster.invoke(1, pay(100), 0, 0);
-    cluster.invoke(1, pay(100), 0, 0);
-    cluster.stabilize();
+    cluster.perform(1, pay(100), 0, 0);
     expect(cluster.state(0).log.length).toBe(3);
     expect(cluster.value(2)).toBe(400);
   });
 
   test('a new leader deduplicates a retry of an operation that its predecessor committed', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 } });
-    cluster.elect(0);
-    const id = cluster.invoke(0, pay(100), 0, 0);
-    cluster.stabilize();
+    const cluster = elected({ size: 3, initial: { x: 500 } });
+    const id = cluster.perform(0, pay(100), 0, 0);
     cluster.crash(0);
     cluster.now = 200_000;
     cluster.elect(2);
@@ -125,26 +103,21 @@ describe('sessions (§8, dissertation 6.3)', () => {
   });
 
   test('an entry of an earlier term that is proposed again applies once', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 }, settings: { preVote: false } });
-    cluster.elect(0);
+    const cluster = elected({ size: 3, initial: { x: 500 }, settings: { preVote: false } });
     cluster.invoke(0, pay(100), 0, 0);
     cluster.deliver(0, 1);
     cluster.crash(0);
     cluster.timeout(1);
-    cluster.deliver(1, 2);
-    cluster.deliver(2, 1);
+    cluster.exchange(1, 2);
     // n1 is leader and holds the payment uncommitted; the client retries.
-    const id = cluster.invoke(1, pay(100), 0, 0);
-    cluster.stabilize();
+    const id = cluster.perform(1, pay(100), 0, 0);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', data: 400 }]);
     expect(cluster.value(1)).toBe(400);
   });
 
   test('an operation older than its client’s latest is not applied', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 } });
-    cluster.elect(0);
-    cluster.invoke(0, pay(100), 0, 5);
-    cluster.stabilize();
+    const cluster = elected({ size: 3, initial: { x: 500 } });
+    cluster.perform(0, pay(100), 0, 5);
     const late = cluster.invoke(0, pay(50), 0, 4);
     expect(answers(cluster, late)).toMatchObject([{ outcome: 'unknown' }]);
     cluster.stabilize();
@@ -161,8 +134,7 @@ describe('Raft client requests without a reachable leader', () => {
     cluster.timeout(0);
     cluster.timeout(1);
     cluster.stabilize();
-    const id = cluster.invoke(0, pay(400));
-    cluster.stabilize();
+    const id = cluster.perform(0, pay(400));
     expect(answers(cluster, id)).toEqual([]);
     cluster.now += 100_000;
     cluster.timeout(0, 'gather');
@@ -175,20 +147,17 @@ describe('Raft client requests without a reachable leader', () => {
       },
     ]);
     cluster.heal();
-    cluster.timeout(2, 'heartbeat');
-    cluster.stabilize();
+    cluster.heartbeat(2);
     expect(cluster.value(0)).toBe(500);
   });
 
   test('a leaderless replica counts its reachable peers afresh each time it probes them', () => {
     const cluster = new Cluster({ size: 5 });
-    cluster.invoke(0, read);
-    cluster.stabilize();
+    cluster.perform(0, read);
     cluster.now = 100_000;
     cluster.timeout(0, 'gather');
     cluster.cut([0], [1, 2, 3, 4]);
-    const id = cluster.invoke(0, read);
-    cluster.stabilize();
+    const id = cluster.perform(0, read);
     cluster.now = 200_000;
     cluster.timeout(0, 'gather');
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 5, need: 3 } }]);
@@ -210,8 +179,7 @@ describe('Raft client requests without a reachable leader', () => {
 
   test('probing which peers are reachable starts no election and changes no term', () => {
     const cluster = new Cluster({ size: 3 });
-    cluster.invoke(0, read);
-    cluster.stabilize();
+    cluster.perform(0, read);
     expect(cluster.seats.map(({ state }) => [state!.role.kind, state!.term])).toEqual([
       ['follower', 0],
       ['follower', 0],
@@ -251,13 +219,11 @@ describe('Raft client requests without a reachable leader', () => {
   });
 
   test('a leader that loses its majority fails its reads and leaves its writes unknown', () => {
-    const cluster = new Cluster({ size: 5 });
-    cluster.elect(0);
+    const cluster = elected({ size: 5 });
     cluster.cut(...island);
     const writing = cluster.invoke(0, write(7), 0);
     const reading = cluster.invoke(0, read, 1);
-    const relayed = cluster.invoke(1, write(8), 2);
-    cluster.stabilize();
+    const relayed = cluster.perform(1, write(8), 2);
     cluster.timeout(0);
     cluster.stabilize();
     expect(answers(cluster, writing)).toMatchObject([{ outcome: 'unknown', why: 'stepped-down' }]);
@@ -268,8 +234,7 @@ describe('Raft client requests without a reachable leader', () => {
   });
 
   test('a forwarded write has an unknown outcome if its leader is lost', () => {
-    const cluster = new Cluster({ size: 5 });
-    cluster.elect(0);
+    const cluster = elected({ size: 5 });
     const id = cluster.invoke(3, write(7));
     cluster.deliver(3, 0);
     cluster.deliver(0, 2);
@@ -282,20 +247,17 @@ describe('Raft client requests without a reachable leader', () => {
   });
 
   test('a forwarded read fails definitely when its leader is lost', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
+    const cluster = elected({ size: 3 });
     const id = cluster.invoke(1, read);
     cluster.timeout(1);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'stepped-down' }]);
   });
 
   test('a request forwarded to a former leader is rejected and queued again', () => {
-    const cluster = new Cluster({ size: 5 });
-    cluster.elect(0);
+    const cluster = elected({ size: 5 });
     cluster.cut(...island);
     cluster.timeout(0);
-    const id = cluster.invoke(1, write(7));
-    cluster.stabilize();
+    const id = cluster.perform(1, write(7));
     expect(answers(cluster, id)).toEqual([]);
     cluster.now += 100_000;
     cluster.timeout(1, 'gather');
@@ -303,13 +265,11 @@ describe('Raft client requests without a reachable leader', () => {
   });
 
   test('a forwarded request still succeeds if its target steps down and is re-elected', () => {
-    const cluster = new Cluster({ size: 3 });
-    cluster.elect(0);
+    const cluster = elected({ size: 3 });
     const refused = cluster.invoke(1, write(7), 1);
     const late = cluster.invoke(1, write(8), 2);
     cluster.timeout(0);
-    cluster.deliver(1, 0);
-    cluster.deliver(0, 1);
+    cluster.exchange(1, 0);
     const { message } = cluster.take(1, 0);
     cluster.now = 200_000;
     cluster.elect(0);
@@ -321,23 +281,19 @@ describe('Raft client requests without a reachable leader', () => {
   });
 
   test('the majority side of a partition keeps serving writes', () => {
-    const cluster = new Cluster({ size: 5, initial: { x: 500 } });
-    cluster.elect(0);
+    const cluster = elected({ size: 5, initial: { x: 500 } });
     cluster.cut(...island);
     cluster.now = 200_000;
     cluster.elect(3);
-    const id = cluster.invoke(4, pay(300));
-    cluster.stabilize();
+    const id = cluster.perform(4, pay(300));
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', data: 200 }]);
   });
 });
 
 describe('registers', () => {
   test('a declined payment changes nothing and reports the balance that it read', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 500 } });
-    cluster.elect(0);
-    const id = cluster.invoke(0, pay(900));
-    cluster.stabilize();
+    const cluster = elected({ size: 3, initial: { x: 500 } });
+    const id = cluster.perform(0, pay(900));
     expect(answers(cluster, id)).toMatchObject([
       { outcome: 'declined', why: 'insufficient', seen: { data: 500 } },
     ]);
@@ -345,20 +301,16 @@ describe('registers', () => {
   });
 
   test('compare-and-set compares versions, not data', () => {
-    const cluster = new Cluster({ size: 3, initial: { x: 5 } });
-    cluster.elect(0);
-    const won = cluster.invoke(0, { f: 'cas', key: 'x', expected: 0, data: 5 });
-    cluster.stabilize();
-    const lost = cluster.invoke(0, { f: 'cas', key: 'x', expected: 0, data: 6 });
-    cluster.stabilize();
+    const cluster = elected({ size: 3, initial: { x: 5 } });
+    const won = cluster.perform(0, { f: 'cas', key: 'x', expected: 0, data: 5 });
+    const lost = cluster.perform(0, { f: 'cas', key: 'x', expected: 0, data: 6 });
     expect(answers(cluster, won)).toMatchObject([{ outcome: 'ok', seen: { id: 0 }, data: 5 }]);
     expect(answers(cluster, lost)).toMatchObject([{ outcome: 'failed', why: 'mismatch' }]);
     expect(cluster.value(0)).toBe(5);
   });
 
   test('writing null deletes the value and returns no data', () => {
-    const cluster = new Cluster({ size: 1, initial: { x: 5 } });
-    cluster.elect(0);
+    const cluster = elected({ size: 1, initial: { x: 5 } });
     const id = cluster.invoke(0, { f: 'write', key: 'x', data: null });
     expect(answers(cluster, id)).toEqual([{ outcome: 'ok', answeredBy: [0] }]);
     expect(cluster.value(0)).toBeNull();
@@ -373,8 +325,7 @@ describe('registers', () => {
   });
 
   test('a key that was never written reads as null', () => {
-    const cluster = new Cluster({ size: 1 });
-    cluster.elect(0);
+    const cluster = elected({ size: 1 });
     cluster.invoke(0, { f: 'read', key: 'y' });
     expect(cluster.replies).toMatchObject([{ reply: { seen: { id: 0, data: null } } }]);
   });

@@ -1,31 +1,19 @@
 import { expect, test } from 'vitest';
-import type { RaftMessage, RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
-import { logOf } from './raft-logs.ts';
+import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { appendEntries, logOf } from './raft-logs.ts';
 
 const plain = { preVote: false, checkQuorum: false };
 const roles = (cluster: Cluster): string[] => cluster.seats.map(({ state }) => state!.role.kind);
-const appendEntries = (term: number): RaftMessage => ({
-  kind: 'append-entries',
-  term,
-  prevLogIndex: 0,
-  prevLogTerm: 0,
-  entries: [],
-  leaderCommit: 0,
-  round: 1,
-  serves: 0,
-});
 
 test('§5.1 a replica that sees a higher term adopts it and becomes a follower', () => {
-  const cluster = new Cluster({ size: 3, settings: plain });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain });
   cluster.inject(1, 0, { kind: 'request-vote-reply', term: 9, granted: false });
   expect(cluster.state(0)).toMatchObject({ term: 9, votedFor: null, role: { kind: 'follower' } });
 });
 
 test('§5.1 a request with a stale term is refused', () => {
-  const cluster = new Cluster({ size: 3, settings: plain });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain });
   cluster.elect(1);
   const vote = { kind: 'request-vote', lastLogIndex: 99, lastLogTerm: 99 } as const;
   cluster.inject(2, 0, { ...vote, term: 1 });
@@ -43,8 +31,7 @@ test('§5.1 a vote survives a crash', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.deliver(0, 1);
-  cluster.crash(1);
-  cluster.restart(1);
+  cluster.reboot(1);
   expect(cluster.state(1)).toMatchObject({ term: 1, votedFor: 0 });
   cluster.timeout(2);
   cluster.deliver(2, 1);
@@ -66,8 +53,7 @@ test('§5.2 a replica starts as a follower and stays one while it hears its lead
   expect(roles(cluster)).toEqual(['follower', 'follower', 'follower']);
   cluster.elect(0);
   cluster.seats[1]!.timers.clear();
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(cluster.seats[1]!.timers.get('election')).toEqual([150_000, 300_000]);
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
@@ -84,11 +70,9 @@ test('§5.2 a candidate increments its term, votes for itself and requests votes
 test('§5.2 a candidate wins with the votes of a majority, and not before', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   expect(cluster.state(0).role.kind).toBe('candidate');
-  cluster.deliver(0, 2);
-  cluster.deliver(2, 0);
+  cluster.exchange(0, 2);
   expect(cluster.state(0).role.kind).toBe('leader');
 });
 
@@ -141,8 +125,7 @@ test('§5.2 after a split vote a candidate times out and starts a new term', () 
 test('§5.2 a new leader sends AppendEntries immediately', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   expect(cluster.take(0, 1).message.kind).toBe('append-entries');
   expect(cluster.seats[0]!.timers.get('heartbeat')).toEqual([50_000, 50_000]);
 });
@@ -174,8 +157,7 @@ test('the majority is computed from the logged membership, not from reachable pe
   const journals = [[record], [record]];
   const cluster = new Cluster({ size: 2, settings: plain, journals });
   cluster.timeout(0);
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   expect(cluster.state(0)).toMatchObject({ members, role: { kind: 'candidate' } });
 });
 
@@ -189,28 +171,24 @@ test.each([
     const cluster = new Cluster({ size: 3, settings: { electionTimeoutMax: max }, past });
     expect(cluster.state(0).term).toBe(2);
     expect(cluster.seats[0]!.timers.get('election')).toEqual(left);
-    cluster.crash(0);
-    cluster.restart(0);
+    cluster.reboot(0);
     expect(cluster.state(0)).toMatchObject({ term: 2, log: { length: 3 } });
   },
 );
 
 test('9.6 (PreVote) a replica that is cut off does not raise its term', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.cut([2], [0, 1]);
   for (let i = 0; i < 5; i++) cluster.timeout(2);
   cluster.stabilize();
   cluster.heal();
   expect(cluster.state(2).term).toBe(1);
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
 test('4.2.3 a follower with a live leader rejects pre-votes', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.timeout(1);
   cluster.deliver(1, 2);
   expect(cluster.take(2, 1).message).toMatchObject({ kind: 'pre-vote-reply', granted: false });
@@ -221,8 +199,7 @@ test('4.2.3 a follower with a live leader rejects pre-votes', () => {
 });
 
 test('4.2.3 a follower that no longer has a leader grants pre-votes', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.inject(2, 1, { kind: 'request-vote', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
   expect(cluster.take(1, 2).message).toMatchObject({ term: 5, granted: false });
   cluster.timeout(2);
@@ -251,8 +228,7 @@ test('9.6 (PreVote) granting a pre-vote changes neither the voter’s term nor i
 });
 
 test('6.2 (CheckQuorum) a leader without a majority for an election timeout steps down', () => {
-  const cluster = new Cluster({ size: 5 });
-  cluster.elect(0);
+  const cluster = elected({ size: 5 });
   expect(cluster.seats[0]!.timers.get('election')?.[0]).toBeLessThanOrEqual(300_001);
   cluster.timeout(0);
   expect(cluster.state(0)).toMatchObject({ leader: null, role: { kind: 'follower' } });
@@ -260,20 +236,16 @@ test('6.2 (CheckQuorum) a leader without a majority for an election timeout step
 });
 
 test('6.2 (CheckQuorum) the step-down timeout starts when the last heartbeat that a majority acknowledged was sent', () => {
-  const cluster = new Cluster({ size: 5 });
-  cluster.elect(0);
+  const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');
   cluster.now = 1_080_000;
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
-  cluster.deliver(0, 2);
-  cluster.deliver(2, 0);
+  cluster.exchange(0, 1);
+  cluster.exchange(0, 2);
   expect(cluster.seats[0]!.timers.get('election')).toEqual([220_000, 220_000]);
 });
 
 test('6.2 (CheckQuorum) when disabled, the leader sets no step-down timer', () => {
-  const cluster = new Cluster({ size: 3, settings: plain });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain });
   expect(cluster.seats[0]!.timers.has('election')).toBe(false);
 });

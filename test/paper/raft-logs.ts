@@ -1,4 +1,4 @@
-import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
+import type { RaftMessage, RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
 import { operationId } from '../../src/engine/model.ts';
 
 const MEMBERS = [0, 1, 2, 3, 4, 5, 6];
@@ -17,3 +17,21 @@ export function logOf(term: number, terms: readonly number[], size = 2): RaftRec
     { kind: 'entries', from: 1, entries },
   ];
 }
+
+export const read = { f: 'read', key: 'x' } as const;
+export const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
+export const noop = (term: number) => ({ term, kind: 'no-op' }) as const;
+
+type AppendEntries = Extract<RaftMessage, { kind: 'append-entries' }>;
+
+export const appendEntries = (term: number, fields: Partial<AppendEntries> = {}): RaftMessage => ({
+  kind: 'append-entries',
+  term,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [],
+  leaderCommit: 0,
+  round: 1,
+  serves: 0,
+  ...fields,
+});

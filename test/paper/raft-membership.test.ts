@@ -1,18 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../src/engine/model.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { write } from './raft-logs.ts';
 
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const ALL = [0, 1, 2, 3, 4];
 
 /** Replica `id`'s view of the voter groups; two groups during joint consensus. */
 const groups = (cluster: Cluster, id: ReplicaId) => cluster.state(id).configuration.groups;
 
 function three(settings: RaftSettings = {}): Cluster {
-  const cluster = new Cluster({ size: 5, settings: { voters: [0, 1, 2], ...settings } });
-  cluster.elect(0);
-  return cluster;
+  return elected({ size: 5, settings: { voters: [0, 1, 2], ...settings } });
 }
 
 describe('joint consensus (§6)', () => {
@@ -38,8 +36,7 @@ describe('joint consensus (§6)', () => {
       ALL.filter((id) => !reached.includes(id)),
     );
     cluster.configure(ALL);
-    cluster.invoke(0, write(7));
-    cluster.stabilize();
+    cluster.perform(0, write(7));
     expect(cluster.replies).toHaveLength(decides ? 1 : 0);
     // The leader steps down, then starts an election.
     cluster.timeout(0);
@@ -88,8 +85,7 @@ describe('single-server membership changes (dissertation 4.1)', () => {
     cluster.crash(0);
     cluster.configure(ALL);
     cluster.timeout(1);
-    cluster.deliver(1, 2);
-    cluster.deliver(2, 1);
+    cluster.exchange(1, 2);
     expect(cluster.state(1).role.kind).toBe('leader');
     expect(groups(cluster, 1)).toEqual([[0, 1, 2]]);
     cluster.stabilize();
@@ -119,8 +115,7 @@ test('a re-elected leader applies a membership request that it wrongly considere
   // In replica 0's stale view, these three are already the voters.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
-  cluster.timeout(1, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(1);
   expect(groups(cluster, 0)).toEqual([ALL]);
   cluster.now = 800_000;
   cluster.elect(0);
@@ -135,25 +130,18 @@ test('4.2.1 a replica becomes a voter only after catching up on the log', () => 
   cluster.configure(ALL);
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
   cluster.heal();
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(groups(cluster, 0)).toEqual([ALL]);
 });
 
 test('4.2.2 a leader commits its own removal without counting itself, then steps down', () => {
   const cluster = three();
   cluster.configure([1, 2]);
-  for (const id of [1, 2]) {
-    cluster.deliver(0, id);
-    cluster.deliver(id, 0);
-  }
+  for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
   // Deliver the commit notice, then the entry that removes the leader n0. Both n0 and n1 now hold it, but only n1
   // counts towards the majority.
-  for (const _ of [1, 2]) {
-    cluster.deliver(0, 1);
-    cluster.deliver(1, 0);
-  }
+  for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');
   cluster.stabilize();
@@ -162,8 +150,7 @@ test('4.2.2 a leader commits its own removal without counting itself, then steps
   expect(cluster.state(0).role.kind).toBe('follower');
   cluster.now = 400_000;
   cluster.elect(2);
-  cluster.invoke(0, write(7));
-  cluster.stabilize();
+  cluster.perform(0, write(7));
   expect(cluster.value(0)).toBe(7);
 });
 
@@ -174,8 +161,7 @@ test('a non-voter does not start an election', () => {
 });
 
 test.each([1, 2])('a sole voter in a cluster of %i passes CheckQuorum by itself', (size) => {
-  const cluster = new Cluster({ size, settings: { voters: [0] } });
-  cluster.elect(0);
+  const cluster = elected({ size, settings: { voters: [0] } });
   cluster.seats[0]!.timers.delete('election');
   cluster.now = 100_000;
   cluster.timeout(0, 'heartbeat');
@@ -189,8 +175,7 @@ test('4.1 truncating a configuration entry restores the previous configuration',
   cluster.stabilize();
   cluster.elect(1);
   cluster.heal();
-  cluster.timeout(1, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(1);
   expect(groups(cluster, 3)).toEqual([[0, 1, 2]]);
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
@@ -199,14 +184,10 @@ test('the configuration survives a snapshot and a crash', () => {
   const cluster = three({ snapshotAfter: 2 });
   cluster.configure([0, 1]);
   cluster.stabilize();
-  for (let i = 0; i < 6; i++) {
-    cluster.invoke(0, write(i));
-    cluster.stabilize();
-  }
+  for (let i = 0; i < 6; i++) cluster.perform(0, write(i));
   expect(cluster.state(1).log.first).toBeGreaterThan(3);
   for (const id of [1, 4]) {
-    cluster.crash(id);
-    cluster.restart(id);
+    cluster.reboot(id);
     expect(groups(cluster, id)).toEqual([[0, 1]]);
   }
 });

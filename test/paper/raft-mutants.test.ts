@@ -7,10 +7,8 @@ import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
 import type { ClusterOptions } from '../trace/raft/cluster.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
-import { logOf } from './raft-logs.ts';
+import { logOf, read, write } from './raft-logs.ts';
 
-const read = { f: 'read', key: 'x' } as const;
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as const;
 
 interface Schedule {
@@ -39,15 +37,10 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
     run: (cluster) => {
       cluster.timeout(0);
+      for (const id of [1, 2]) cluster.exchange(0, id);
       for (const id of [1, 2]) {
-        cluster.deliver(0, id);
-        cluster.deliver(id, 0);
-      }
-      for (const id of [1, 2]) {
-        cluster.deliver(0, id);
-        cluster.deliver(id, 0);
-        cluster.deliver(0, id);
-        cluster.deliver(id, 0);
+        cluster.exchange(0, id);
+        cluster.exchange(0, id);
       }
       cluster.crash(0);
       cluster.inFlight.length = 0;
@@ -61,13 +54,10 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.timeout(0);
-      cluster.deliver(0, 1);
-      cluster.deliver(1, 0);
-      cluster.crash(1);
-      cluster.restart(1);
+      cluster.exchange(0, 1);
+      cluster.reboot(1);
       cluster.timeout(2);
-      cluster.deliver(2, 1);
-      cluster.deliver(1, 2);
+      cluster.exchange(2, 1);
       return brokenIn(cluster);
     },
   },
@@ -77,10 +67,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.elect(0);
       cluster.cut([0, 1], [2]);
       cluster.holdDisk(1);
-      cluster.invoke(0, write(7));
-      cluster.stabilize();
-      cluster.crash(1);
-      cluster.restart(1);
+      cluster.perform(0, write(7));
+      cluster.reboot(1);
       cluster.crash(0);
       cluster.heal();
       cluster.elect(2);
@@ -94,10 +82,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.elect(0);
       cluster.cut([0, 1], [2]);
       cluster.holdDisk(0);
-      cluster.invoke(0, write(7));
-      cluster.stabilize();
-      cluster.crash(0);
-      cluster.restart(0);
+      cluster.perform(0, write(7));
+      cluster.reboot(0);
       cluster.crash(1);
       cluster.heal();
       cluster.elect(2);
@@ -111,10 +97,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.cut([0], [1, 2]);
       cluster.now = 200_000;
       cluster.elect(1);
-      cluster.invoke(1, write(7));
-      cluster.stabilize();
-      const id = cluster.invoke(0, read, 1);
-      cluster.stabilize();
+      cluster.perform(1, write(7));
+      const id = cluster.perform(0, read, 1);
       return staleIn(cluster, id, 7);
     },
   },
@@ -123,19 +107,14 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     run: (cluster) => {
       cluster.elect(0);
       cluster.invoke(0, write(7));
-      cluster.deliver(0, 1);
-      cluster.deliver(1, 0); // The write is now committed and acknowledged, but n1 does not know that it is committed.
+      cluster.exchange(0, 1); // The write is now committed and acknowledged, but n1 does not know that it is committed.
       cluster.crash(0);
       cluster.inFlight.length = 0;
       cluster.timeout(1);
-      cluster.deliver(1, 2);
-      cluster.deliver(2, 1);
+      cluster.exchange(1, 2);
       cluster.drop(1, 2); // Drops n1's no-op.
       const id = cluster.invoke(1, read, 1);
-      if (cluster.inFlight.some(({ to }) => to === 2)) {
-        cluster.deliver(1, 2);
-        cluster.deliver(2, 1);
-      }
+      if (cluster.inFlight.some(({ to }) => to === 2)) cluster.exchange(1, 2);
       return staleIn(cluster, id, 7);
     },
   },
@@ -143,10 +122,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     options: { size: 3, initial: { x: 500 } },
     run: (cluster) => {
       cluster.elect(0);
-      cluster.invoke(0, pay, 0, 0);
-      cluster.stabilize();
-      cluster.invoke(1, pay, 0, 0);
-      cluster.stabilize();
+      cluster.perform(0, pay, 0, 0);
+      cluster.perform(1, pay, 0, 0);
       return cluster.value(0) === 400 ? [] : ['paid twice'];
     },
   },
@@ -157,8 +134,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.timeout(0, 'heartbeat');
       const overtaken = cluster.take(0, 1);
       cluster.invoke(0, write(7));
-      cluster.deliver(0, 1);
-      cluster.deliver(1, 0); // Committed on n0 and n1.
+      cluster.exchange(0, 1); // Committed on n0 and n1.
       cluster.inject(0, 1, overtaken.message);
       cluster.crash(0);
       cluster.inFlight.length = 0;
@@ -173,10 +149,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.elect(0);
       cluster.cut([0, 1], [2, 3, 4]);
       cluster.now = 400_000;
-      cluster.timeout(0, 'heartbeat');
-      cluster.stabilize();
-      cluster.invoke(0, write(7));
-      cluster.stabilize();
+      cluster.heartbeat(0);
+      cluster.perform(0, write(7));
       cluster.elect(2);
       return brokenIn(cluster);
     },
@@ -185,18 +159,14 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     options: { size: 3, initial: { x: 500 }, settings: { snapshotAfter: 1 } },
     run: (cluster) => {
       cluster.elect(0);
-      cluster.invoke(0, pay, 0, 0);
-      cluster.stabilize();
-      cluster.timeout(0, 'heartbeat');
-      cluster.stabilize();
-      cluster.crash(1);
-      cluster.restart(1);
+      cluster.perform(0, pay, 0, 0);
+      cluster.heartbeat(0);
+      cluster.reboot(1);
       cluster.invoke(0, pay, 0, 0);
       cluster.crash(0);
       cluster.now = 400_000;
       cluster.elect(1);
-      cluster.invoke(1, pay, 0, 0);
-      cluster.stabilize();
+      cluster.perform(1, pay, 0, 0);
       return cluster.value(1) === 400 ? [] : ['paid twice'];
     },
   },
@@ -213,10 +183,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.cut([0], [1, 2]);
       cluster.now = 260_000;
       cluster.elect(1);
-      cluster.invoke(1, write(7));
-      cluster.stabilize();
-      const id = cluster.invoke(0, read, 1);
-      cluster.stabilize();
+      cluster.perform(1, write(7));
+      const id = cluster.perform(0, read, 1);
       return staleIn(cluster, id, 7);
     },
   },
@@ -234,10 +202,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.stabilize();
       cluster.configure([1, 2, 3], [1]);
       cluster.timeout(1);
-      for (const id of [2, 3]) {
-        cluster.deliver(1, id);
-        cluster.deliver(id, 1);
-      }
+      for (const id of [2, 3]) cluster.exchange(1, id);
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
       // The first timeout makes n0 step down; the second starts a term in which n3 has already voted.
@@ -256,8 +221,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.configure([0, 1, 2, 3, 4]);
       cluster.stabilize();
-      cluster.invoke(0, write(7));
-      cluster.stabilize();
+      cluster.perform(0, write(7));
       cluster.elect(1);
       return brokenIn(cluster);
     },

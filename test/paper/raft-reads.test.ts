@@ -1,16 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { read, write } from './raft-logs.ts';
 
-const read = { f: 'read', key: 'x' } as const;
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const answers = (cluster: Cluster, id: number): Reply[] =>
   cluster.replies.filter((reply) => reply.id === id).map(({ reply }) => reply);
 
 test('a heartbeat round confirms only the reads that arrived before it (6.4)', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.now = 10_000;
   const earlier = cluster.invoke(0, read);
   cluster.deliver(0, 1);
@@ -35,8 +33,7 @@ describe('leases (6.4.1)', () => {
   });
 
   test('a lease starts when the heartbeat is sent, not when it is acknowledged', () => {
-    const cluster = new Cluster({ size: 3, settings: lease });
-    cluster.elect(0);
+    const cluster = elected({ size: 3, settings: lease });
     cluster.now = 100_000;
     cluster.timeout(0, 'heartbeat');
     cluster.now = 200_000;
@@ -52,8 +49,7 @@ describe('leases (6.4.1)', () => {
   test('a new leader has no lease until an entry of its term is committed', () => {
     const cluster = new Cluster({ size: 3, settings: { ...lease, preVote: false } });
     cluster.timeout(0);
-    cluster.deliver(0, 1);
-    cluster.deliver(1, 0);
+    cluster.exchange(0, 1);
     const id = cluster.invoke(0, read);
     expect(answers(cluster, id)).toEqual([]);
     cluster.stabilize();
@@ -63,14 +59,10 @@ describe('leases (6.4.1)', () => {
   test.each(['lives on', 'crashes and comes back'])(
     'a follower that acknowledged a leader and %s grants no vote until the lease expires',
     (how) => {
-      const cluster = new Cluster({ size: 3, settings: { ...lease, preVote: false } });
-      cluster.elect(0);
+      const cluster = elected({ size: 3, settings: { ...lease, preVote: false } });
       cluster.cut([0], [1, 2]);
       cluster.now = 100_000;
-      if (how !== 'lives on') {
-        cluster.crash(2);
-        cluster.restart(2);
-      }
+      if (how !== 'lives on') cluster.reboot(2);
       cluster.timeout(1);
       cluster.stabilize();
       expect(cluster.state(1).role.kind).toBe('candidate');
@@ -86,18 +78,15 @@ describe('reads from followers (6.4)', () => {
   const settings = { reads: 'follower' } as const;
 
   test('a follower answers locally once it has applied the leader’s read index', () => {
-    const cluster = new Cluster({ size: 3, settings });
-    cluster.elect(0);
+    const cluster = elected({ size: 3, settings });
     cluster.invoke(0, write(7));
     cluster.deliver(0, 1);
-    cluster.deliver(0, 2);
-    cluster.deliver(2, 0); // The write commits; the commit notice to n1 is dropped next.
+    cluster.exchange(0, 2); // The write commits; the commit notice to n1 is dropped next.
     cluster.drop(0, 1);
     const id = cluster.invoke(1, read, 1);
     cluster.deliver(1, 0, 'forward');
     cluster.deliver(0, 2);
-    cluster.deliver(0, 2);
-    cluster.deliver(2, 0);
+    cluster.exchange(0, 2);
     cluster.deliver(2, 0);
     cluster.deliver(0, 1, 'read-index');
     expect(answers(cluster, id)).toEqual([]);
@@ -106,19 +95,15 @@ describe('reads from followers (6.4)', () => {
   });
 
   test('a read at the follower of a deposed leader waits, then fails', () => {
-    const cluster = new Cluster({ size: 5, settings });
-    cluster.elect(0);
+    const cluster = elected({ size: 5, settings });
     cluster.cut([0, 1], [2, 3, 4]);
     cluster.now = 200_000;
     cluster.elect(2);
-    cluster.invoke(2, write(7));
-    cluster.stabilize();
-    const id = cluster.invoke(1, read, 1);
-    cluster.stabilize();
+    cluster.perform(2, write(7));
+    const id = cluster.perform(1, read, 1);
     expect(answers(cluster, id)).toEqual([]);
     cluster.heal();
-    cluster.timeout(2, 'heartbeat');
-    cluster.stabilize();
+    cluster.heartbeat(2);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'stepped-down' }]);
   });
 });

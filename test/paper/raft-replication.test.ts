@@ -1,48 +1,28 @@
 import { expect, test } from 'vitest';
-import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { lastIndex, termAt } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { messageClass, serves } from '../../src/engine/protocol/raft/wire.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
-import { logOf } from './raft-logs.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { appendEntries, logOf, noop, write } from './raft-logs.ts';
 
 const plain = { preVote: false };
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const terms = (cluster: Cluster, id: number): number[] => {
   const { log } = cluster.state(id);
   return Array.from({ length: lastIndex(log) }, (_, i) => termAt(log, i + 1));
 };
-const append = (
-  fields: Partial<Extract<RaftMessage, { kind: 'append-entries' }>>,
-): RaftMessage => ({
-  kind: 'append-entries',
-  term: 3,
-  prevLogIndex: 0,
-  prevLogTerm: 0,
-  entries: [],
-  leaderCommit: 0,
-  round: 1,
-  serves: 0,
-  ...fields,
-});
-const noop = (term: number) => ({ term, kind: 'no-op' }) as const;
 
 test('§5.3 a command is applied and answered once a majority has stored it, and not before', () => {
-  const cluster = new Cluster({ size: 5 });
-  cluster.elect(0);
+  const cluster = elected({ size: 5 });
   const id = cluster.invoke(0, write(7));
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   expect(cluster.replies).toEqual([]);
-  cluster.deliver(0, 2);
-  cluster.deliver(2, 0);
+  cluster.exchange(0, 2);
   expect(cluster.replies).toMatchObject([{ id, reply: { outcome: 'ok', data: 7 } }]);
   expect(cluster.value(0)).toBe(7);
 });
 
 test('§5.3 a follower applies an entry once it learns that it is committed', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.invoke(0, write(7));
   cluster.deliver(0, 1);
   expect(cluster.value(1)).toBe(0);
@@ -51,8 +31,7 @@ test('§5.3 a follower applies an entry once it learns that it is committed', ()
 });
 
 test('§5.3 a follower acknowledges entries only after they are on disk', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.holdDisk(1);
   cluster.invoke(0, write(7));
   cluster.deliver(0, 1);
@@ -62,8 +41,7 @@ test('§5.3 a follower acknowledges entries only after they are on disk', () => 
 });
 
 test('10.2.1 the leader pipelines entries to followers while its own disk write is pending', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
   cluster.invoke(0, write(7));
   cluster.invoke(0, write(8), 1);
@@ -71,12 +49,10 @@ test('10.2.1 the leader pipelines entries to followers while its own disk write 
 });
 
 test('10.2.1 the leader counts toward the majority only once the entry is on its disk', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.cut([0, 1], [2]);
   cluster.holdDisk(0);
-  const id = cluster.invoke(0, write(7));
-  cluster.stabilize();
+  const id = cluster.perform(0, write(7));
   expect(cluster.replies).toEqual([]);
   expect(cluster.state(0).commitIndex).toBe(1);
   cluster.sync(0);
@@ -87,25 +63,20 @@ test('10.2.1 the leader counts toward the majority only once the entry is on its
 });
 
 test('10.2.1 a majority of followers commits an entry that is not on the leader’s disk', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
-  const id = cluster.invoke(0, write(7));
-  cluster.stabilize();
+  const id = cluster.perform(0, write(7));
   expect(cluster.replies).toMatchObject([{ id, reply: { outcome: 'ok' } }]);
-  cluster.crash(0);
-  cluster.restart(0);
+  cluster.reboot(0);
   cluster.now = 400_000;
   cluster.elect(1);
   expect([0, 1, 2].map((each) => cluster.value(each))).toEqual([7, 7, 7]);
 });
 
 test('a sole voter replies only once the entry is on its disk', () => {
-  const cluster = new Cluster({ size: 3, settings: { voters: [0] } });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: { voters: [0] } });
   cluster.holdDisk(0);
-  cluster.invoke(0, write(7));
-  cluster.stabilize();
+  cluster.perform(0, write(7));
   expect([cluster.replies.length, cluster.value(0), cluster.value(1)]).toEqual([0, 0, 0]);
   cluster.sync(0);
   cluster.stabilize();
@@ -113,18 +84,15 @@ test('a sole voter replies only once the entry is on its disk', () => {
 });
 
 test('a late fsync from an earlier term does not advance the leader’s match index', () => {
-  const cluster = new Cluster({ size: 3, settings: plain });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain });
   cluster.holdDisk(0);
   cluster.cut([0], [1, 2]);
-  cluster.invoke(0, write(7));
-  cluster.stabilize();
+  cluster.perform(0, write(7));
   const { announced } = cluster.seats[0]!;
   cluster.sync(0);
   cluster.elect(1);
   cluster.heal();
-  cluster.timeout(1, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(1);
   cluster.elect(0);
   cluster.cut([0], [1, 2]);
   cluster.holdDisk(0);
@@ -141,11 +109,11 @@ test('a late fsync from an earlier term does not advance the leader’s match in
 
 test('§5.3 a follower rejects entries whose previous index and term do not match its log', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 1])] });
-  cluster.inject(0, 1, append({ prevLogIndex: 3, prevLogTerm: 1, entries: [noop(3)] }));
+  cluster.inject(0, 1, appendEntries(3, { prevLogIndex: 3, prevLogTerm: 1, entries: [noop(3)] }));
   expect(cluster.take(1, 0).message).toMatchObject({
     refused: { conflictTerm: -1, conflictIndex: 3 },
   });
-  cluster.inject(0, 1, append({ prevLogIndex: 2, prevLogTerm: 2, entries: [noop(3)] }));
+  cluster.inject(0, 1, appendEntries(3, { prevLogIndex: 2, prevLogTerm: 2, entries: [noop(3)] }));
   expect(cluster.take(1, 0).message).toMatchObject({
     refused: { conflictTerm: 1, conflictIndex: 1 },
   });
@@ -155,28 +123,31 @@ test('§5.3 a follower rejects entries whose previous index and term do not matc
 test('§5.3 an entry that conflicts is deleted with all that follow it', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 2, 2, 2])] });
   const entries = [noop(3)];
-  cluster.inject(0, 1, append({ prevLogIndex: 1, prevLogTerm: 1, entries }));
+  cluster.inject(0, 1, appendEntries(3, { prevLogIndex: 1, prevLogTerm: 1, entries }));
   expect(terms(cluster, 1)).toEqual([1, 3]);
-  cluster.crash(1);
-  cluster.restart(1);
+  cluster.reboot(1);
   expect(terms(cluster, 1)).toEqual([1, 3]);
 });
 
 test('§5.3 a delayed AppendEntries truncates nothing', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [])] });
   const entries = [noop(3), noop(3), noop(3)];
-  cluster.inject(0, 1, append({ entries }));
-  cluster.inject(0, 1, append({ entries: entries.slice(0, 1) }));
-  cluster.inject(0, 1, append({}));
+  cluster.inject(0, 1, appendEntries(3, { entries }));
+  cluster.inject(0, 1, appendEntries(3, { entries: entries.slice(0, 1) }));
+  cluster.inject(0, 1, appendEntries(3, {}));
   expect(terms(cluster, 1)).toEqual([3, 3, 3]);
 });
 
 test('Figure 2: commitIndex = min(leaderCommit, index of the last new entry)', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 1, 1])] });
   const entries = [noop(3)];
-  cluster.inject(0, 1, append({ prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 9 }));
+  cluster.inject(0, 1, appendEntries(3, { prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 9 }));
   expect(cluster.state(1).commitIndex).toBe(1);
-  cluster.inject(0, 1, append({ prevLogIndex: 1, prevLogTerm: 1, entries, leaderCommit: 9 }));
+  cluster.inject(
+    0,
+    1,
+    appendEntries(3, { prevLogIndex: 1, prevLogTerm: 1, entries, leaderCommit: 9 }),
+  );
   expect(cluster.state(1).commitIndex).toBe(2);
 });
 
@@ -187,8 +158,7 @@ test('§5.3 a new leader sets every nextIndex to one past its last entry', () =>
     journals: [logOf(3, [1, 2]), logOf(3, [])],
   });
   cluster.timeout(0);
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   expect(cluster.take(0, 1).message).toMatchObject({ prevLogIndex: 2, prevLogTerm: 2 });
 });
 
@@ -202,8 +172,7 @@ test.each([
 ])('Figure 7 (%s): a new leader makes the follower agree with its log', (_, follower) => {
   const leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
   const journals = [logOf(7, leader, 3), logOf(7, leader, 3), logOf(7, follower, 3)];
-  const cluster = new Cluster({ size: 3, settings: plain, journals });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain, journals });
   expect(terms(cluster, 2)).toEqual([...leader, 8]);
   expect(cluster.state(2).commitIndex).toBe(11);
   expect(cluster.invariants.broken).toEqual([]);
@@ -213,8 +182,7 @@ test('§5.3 a run of conflicting entries of one term is skipped in one step', ()
   const mine = [1, ...Array.from({ length: 40 }, () => 5)];
   const theirs = [1, ...Array.from({ length: 40 }, () => 3)];
   const journals = [logOf(5, mine, 3), logOf(5, mine, 3), logOf(5, theirs, 3)];
-  const cluster = new Cluster({ size: 3, settings: plain, journals });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: plain, journals });
   const refusals = cluster.notes.filter(({ note }) => note.kind === 'refused-entries');
   // The second rejection answers a message sent before the first rejection arrived.
   expect(refusals).toHaveLength(2);
@@ -222,20 +190,17 @@ test('§5.3 a run of conflicting entries of one term is skipped in one step', ()
 });
 
 test('§5.3 lost entries are resent after the next heartbeat', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   cluster.invoke(0, write(1));
   cluster.drop(0, 1);
   cluster.invoke(0, write(2));
   cluster.drop(0, 1);
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(cluster.value(1)).toBe(2);
 });
 
 test('AppendEntries is attributed to its client request, even when resent; a heartbeat is not', () => {
-  const cluster = new Cluster({ size: 2 });
-  cluster.elect(0);
+  const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
   expect(serves(cluster.take(0, 1).message)).toBe(id);
   cluster.timeout(0, 'heartbeat');
@@ -263,10 +228,7 @@ test('a cloned replica state is independent of the original in every role', () =
   cluster.timeout(0);
   for (const _ of ['pre-candidate', 'candidate', 'leader']) {
     keep();
-    for (const id of [1, 2]) {
-      cluster.deliver(0, id);
-      cluster.deliver(id, 0);
-    }
+    for (const id of [1, 2]) cluster.exchange(0, id);
   }
   expect(clones.map(([{ role }]) => role.kind)).toEqual([
     'follower',
@@ -278,14 +240,12 @@ test('a cloned replica state is independent of the original in every role', () =
 });
 
 test('§5.3 reordered AppendEntries converge without a flood of retransmissions', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   for (let i = 1; i <= 20; i++) cluster.invoke(0, write(i));
   cluster.inFlight.reverse();
   const before = cluster.transcript.length;
   cluster.stabilize();
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(cluster.value(1)).toBe(20);
   const sent = cluster.transcript.slice(before).filter((line) => /^ {2}n0->/.test(line));
   expect(sent.length).toBeLessThan(60);
@@ -296,11 +256,9 @@ test('§5.4.2, Figure 8: an entry of an old term is not committed by counting', 
   const journals = [logOf(3, [1, ...old], 3), logOf(3, [1], 3), logOf(3, [1], 3)];
   const cluster = new Cluster({ size: 3, settings: plain, journals });
   cluster.timeout(0);
-  cluster.deliver(0, 1);
-  cluster.deliver(1, 0);
+  cluster.exchange(0, 1);
   cluster.deliver(0, 1); // Refused: the follower has no such entry.
-  cluster.deliver(1, 0);
-  cluster.deliver(0, 1); // The first 64 old entries.
+  cluster.exchange(1, 0); // The first 64 old entries.
   cluster.deliver(1, 0);
   expect(cluster.state(0).role).toMatchObject({ progress: [{}, { match: 65 }, {}] });
   expect(cluster.state(0).commitIndex).toBe(0);
@@ -310,19 +268,15 @@ test('§5.4.2, Figure 8: an entry of an old term is not committed by counting', 
 });
 
 test('§8 a new leader appends a no-op of its term', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
+  const cluster = elected({ size: 3 });
   expect(cluster.state(0).log.entries.slice(1)).toEqual([noop(1)]);
   expect(cluster.state(0).commitIndex).toBe(1);
 });
 
 test('Figure 2: only term, vote and log survive a crash', () => {
-  const cluster = new Cluster({ size: 3 });
-  cluster.elect(0);
-  cluster.invoke(0, write(7));
-  cluster.stabilize();
-  cluster.crash(0);
-  cluster.restart(0);
+  const cluster = elected({ size: 3 });
+  cluster.perform(0, write(7));
+  cluster.reboot(0);
   expect(cluster.state(0)).toMatchObject({ term: 1, votedFor: 0, commitIndex: 0, leader: null });
   expect(terms(cluster, 0)).toEqual([1, 1]);
   expect(cluster.value(0)).toBe(0);
@@ -332,8 +286,7 @@ test('Figure 2: only term, vote and log survive a crash', () => {
 });
 
 test('a single replica is its own majority', () => {
-  const cluster = new Cluster({ size: 1 });
-  cluster.elect(0);
+  const cluster = elected({ size: 1 });
   cluster.invoke(0, write(7));
   cluster.invoke(0, { f: 'read', key: 'x' });
   expect(cluster.replies).toMatchObject([

@@ -1,14 +1,11 @@
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
-import type { RaftEntry } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { messageClass, serves } from '../../src/engine/protocol/raft/wire.ts';
-import { Cluster } from '../trace/raft/cluster.ts';
-import { logOf } from './raft-logs.ts';
+import { Cluster, elected } from '../trace/raft/cluster.ts';
+import { logOf, noop, write } from './raft-logs.ts';
 
-const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as const;
-const noop = (term: number): RaftEntry => ({ term, kind: 'no-op' });
 
 function retained(cluster: Cluster, id: number): [first: number, terms: number[]] {
   const { log } = cluster.state(id);
@@ -17,13 +14,9 @@ function retained(cluster: Cluster, id: number): [first: number, terms: number[]
 
 /** A cluster whose leader committed `writes` writes while replica 2 was partitioned away. */
 function ahead(writes: number, snapshotAfter = 4): Cluster {
-  const cluster = new Cluster({ size: 3, settings: { snapshotAfter } });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, settings: { snapshotAfter } });
   cluster.cut([0, 1], [2]);
-  for (let i = 1; i <= writes; i++) {
-    cluster.invoke(0, write(i));
-    cluster.stabilize();
-  }
+  for (let i = 1; i <= writes; i++) cluster.perform(0, write(i));
   return cluster;
 }
 
@@ -44,11 +37,9 @@ test('§7 compaction retains half a snapshot interval of entries for lagging fol
 test('§7 the leader sends a snapshot to a follower that needs compacted entries', () => {
   const cluster = ahead(8);
   cluster.heal();
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(cluster.value(2)).toBe(8);
-  cluster.invoke(0, write(9));
-  cluster.stabilize();
+  cluster.perform(0, write(9));
   expect(cluster.value(2)).toBe(9);
   const sent = cluster.notes.filter(({ note }) => note.kind === 'sent-snapshot');
   expect(sent).toHaveLength(1);
@@ -59,8 +50,7 @@ function catchingUp() {
   const cluster = ahead(8);
   cluster.heal();
   cluster.timeout(0, 'heartbeat');
-  cluster.deliver(0, 2);
-  cluster.deliver(2, 0);
+  cluster.exchange(0, 2);
   return cluster;
 }
 
@@ -89,11 +79,9 @@ test('a snapshot that is lost is sent again after the next heartbeat', () => {
   const cluster = ahead(8);
   cluster.heal();
   cluster.timeout(0, 'heartbeat');
-  cluster.deliver(0, 2);
-  cluster.deliver(2, 0);
+  cluster.exchange(0, 2);
   cluster.drop(0, 2, 'install-snapshot');
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   expect(cluster.value(2)).toBe(8);
 });
 
@@ -134,12 +122,8 @@ test('a delayed AppendEntries for compacted entries succeeds and truncates nothi
   const cluster = ahead(0);
   cluster.invoke(0, write(1));
   const late = cluster.take(0, 1);
-  for (let i = 2; i <= 9; i++) {
-    cluster.invoke(0, write(i));
-    cluster.stabilize();
-  }
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  for (let i = 2; i <= 9; i++) cluster.perform(0, write(i));
+  cluster.heartbeat(0);
   expect(cluster.state(1).log.first).toBeGreaterThan(2);
   const before = retained(cluster, 1);
   cluster.inject(0, 1, late.message);
@@ -148,23 +132,16 @@ test('a delayed AppendEntries for compacted entries succeeds and truncates nothi
 });
 
 test('dissertation 6.3: sessions are part of the snapshot, so a retry is not applied again', () => {
-  const cluster = new Cluster({ size: 3, initial: { x: 500 }, settings: { snapshotAfter: 2 } });
-  cluster.elect(0);
+  const cluster = elected({ size: 3, initial: { x: 500 }, settings: { snapshotAfter: 2 } });
   cluster.cut([0, 1], [2]);
-  cluster.invoke(0, pay, 7, 0);
-  cluster.stabilize();
-  for (let i = 0; i < 4; i++) {
-    cluster.invoke(0, { ...write(1), key: 'y' }, 1);
-    cluster.stabilize();
-  }
+  cluster.perform(0, pay, 7, 0);
+  for (let i = 0; i < 4; i++) cluster.perform(0, { ...write(1), key: 'y' }, 1);
   cluster.heal();
-  cluster.timeout(0, 'heartbeat');
-  cluster.stabilize();
+  cluster.heartbeat(0);
   cluster.crash(0);
   cluster.now = 400_000;
   cluster.elect(2);
-  cluster.invoke(2, pay, 7, 0);
-  cluster.stabilize();
+  cluster.perform(2, pay, 7, 0);
   expect(cluster.value(2)).toBe(400);
 });
 
@@ -172,16 +149,13 @@ test('dissertation 5.1: a restart recovers from the snapshot if it was synced, e
   for (const synced of [false, true]) {
     const cluster = ahead(3);
     cluster.holdDisk(1);
-    cluster.timeout(0, 'heartbeat');
-    cluster.stabilize();
+    cluster.heartbeat(0);
     expect(retained(cluster, 1)[0]).toBe(2);
     if (synced) cluster.sync(1);
-    cluster.crash(1);
-    cluster.restart(1);
+    cluster.reboot(1);
     expect(retained(cluster, 1)[0]).toBe(synced ? 2 : 0);
     expect(cluster.value(1)).toBe(synced ? 3 : 0);
-    cluster.timeout(0, 'heartbeat');
-    cluster.stabilize();
+    cluster.heartbeat(0);
     expect(cluster.value(1)).toBe(3);
     expect(cluster.invariants.broken).toEqual([]);
   }

@@ -6,23 +6,15 @@ import * as dynamo from '../../src/engine/protocol/dynamo/wire.ts';
 import type { RaftEntry } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import * as raft from '../../src/engine/protocol/raft/wire.ts';
-import { cluster, state } from '../trace/dynamo/cluster.ts';
+import { Cluster } from '../trace/dynamo/cluster.ts';
+import { appendEntries } from './raft-logs.ts';
 
 const WORK = 700;
 const request: Request = { id: 5, client: 0, op: { f: 'read', key: 'x' } };
 const reply: Reply = { outcome: 'ok', answeredBy: [1] };
 const overload: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
-const appendOf = (entries: readonly RaftEntry[]): RaftMessage => ({
-  kind: 'append-entries',
-  term: 1,
-  prevLogIndex: 0,
-  prevLogTerm: 0,
-  entries,
-  leaderCommit: 0,
-  round: 1,
-  serves: 0,
-});
+const appendOf = (entries: readonly RaftEntry[]): RaftMessage => appendEntries(1, { entries });
 const append = (entries: number): RaftMessage =>
   appendOf(Array.from({ length: entries }, () => ({ term: 1, kind: 'no-op' })));
 
@@ -109,9 +101,9 @@ test('a message lists the ids of the versions that its receiver may store', () =
 
 test('perRegion places exactly that many owners in each region', () => {
   const regions = ['west', 'west', 'west', 'south', 'south', 'south'];
-  const nodes = cluster(6, { regions, perRegion: 2 });
+  const nodes = new Cluster(6, { regions, perRegion: 2 });
   for (const key of ['wallet', 'a', 'b', 'c']) {
-    const { owners, standIns } = walkOf(state(nodes, 0).ring, key);
+    const { owners, standIns } = walkOf(nodes.state(0).ring, key);
     const places = owners.map((owner) => regions[owner]).sort((a, b) => (a! < b! ? -1 : 1));
     expect(places).toEqual(['south', 'south', 'west', 'west']);
     expect(standIns).toHaveLength(2);

@@ -13,7 +13,7 @@ import {
   walkUnder,
 } from '../../src/engine/protocol/dynamo/quorum-math.ts';
 import { LEVELS, allSettings } from '../engine/quorum-prediction-runs.ts';
-import { SECOND, cluster, groups, invoke, read, run, write } from '../trace/dynamo/cluster.ts';
+import { Cluster, groups, read, SECOND, write } from '../trace/dynamo/cluster.ts';
 import { forAll } from '../for-all.ts';
 
 /** All smallest replica sets that satisfy the requirement. */
@@ -75,16 +75,16 @@ describe.each([
     const sides = [members.slice(0, 2), members.slice(2)];
     const joined = groups(...sides);
     for (const setting of allSettings(n)) {
-      const nodes = cluster(replicas, { ...setting, n, regions: members.map(() => 'mumbai') });
-      run(nodes, SECOND / 2, joined);
+      const nodes = new Cluster(replicas, { ...setting, n, regions: members.map(() => 'mumbai') });
+      nodes.run(SECOND / 2, joined);
       const walk = walkUnder(nodes.config, 'wallet');
       for (const side of sides) {
         const powers = quorumAbilitiesOf(nodes.config, walk, side[0]!, (each) =>
           side.includes(each),
         );
-        const asked = invoke(nodes, side[0]!, read());
-        const written = invoke(nodes, side[0]!, write(500));
-        run(nodes, SECOND / 10, joined);
+        const asked = nodes.invoke(side[0]!, read());
+        const written = nodes.invoke(side[0]!, write(500));
+        nodes.run(SECOND / 10, joined);
         const outcome = (can: boolean): string => (can ? 'ok' : 'failed');
         expect([nodes.replies.get(asked)?.outcome, nodes.replies.get(written)?.outcome]).toEqual([
           outcome(powers.read),

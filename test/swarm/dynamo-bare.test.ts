@@ -4,40 +4,17 @@
  */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
-import { mix32 } from '../../src/engine/causality/hash.ts';
 import { INITIAL } from '../../src/engine/model.ts';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig } from '../../src/engine/protocol/dynamo/types.ts';
-import {
-  MS,
-  SECOND,
-  cluster,
-  crash,
-  invoke,
-  pay,
-  read,
-  restart,
-  run,
-  write,
-} from '../trace/dynamo/cluster.ts';
-import type { Cluster, Joined } from '../trace/dynamo/cluster.ts';
+import { Cluster, MS, pay, read, SECOND, write } from '../trace/dynamo/cluster.ts';
+import type { Joined } from '../trace/dynamo/cluster.ts';
+import { dice } from './dynamo-random-run.ts';
 
 const SEEDS = Array.from({ length: 25 }, (_, index) => index + 1);
 const KEYS = ['wallet', 'savings', 'bonus'];
 const TURNS = 40;
-/** Only catches hangs; generous enough for a loaded machine. */
-const TIMEOUT_MS = 60_000;
 
-/** A stateful PRNG; one stream per seed is enough here. */
-function dice(seed: number) {
-  let state = seed;
-  const below = (limit: number): number => {
-    state = mix32(state + 0x9e3779b9);
-    return Math.floor((state / 2 ** 32) * limit);
-  };
-  const oneOf = <Item>(items: readonly Item[]): Item => items[below(items.length)]!;
-  return { below, oneOf };
-}
 type Dice = ReturnType<typeof dice>;
 
 function knobs({ oneOf, below }: Dice, replicas: number): Partial<DynamoConfig> {
@@ -61,24 +38,24 @@ function faultRound(nodes: Cluster, random: Dice, crashes: boolean): void {
   const joined: Joined = (a, b) => side[a] === side[b] && random.below(100) >= loss;
   const victim = random.below(replicas);
   if (crashes && random.below(4) === 0) {
-    if (nodes.states[victim] === undefined) restart(nodes, victim);
-    else crash(nodes, victim);
+    if (nodes.states[victim] === undefined) nodes.restart(victim);
+    else nodes.crash(victim);
   }
   for (let count = random.below(4); count > 0; count -= 1) {
     const replica = random.below(replicas);
     if (nodes.states[replica] === undefined) continue;
     const key = random.oneOf(KEYS);
-    invoke(nodes, replica, random.oneOf([read(key), pay(10, key), write(random.below(1000), key)]));
-    if (random.below(2) === 0) run(nodes, 1, joined);
+    nodes.invoke(replica, random.oneOf([read(key), pay(10, key), write(random.below(1000), key)]));
+    if (random.below(2) === 0) nodes.run(1, joined);
   }
-  run(nodes, random.below(600) * MS, joined);
+  nodes.run(random.below(600) * MS, joined);
 }
 
 function heal(nodes: Cluster, duration: number): void {
   for (const [replica, state] of nodes.states.entries()) {
-    if (state === undefined) restart(nodes, replica);
+    if (state === undefined) nodes.restart(replica);
   }
-  run(nodes, duration);
+  nodes.run(duration);
 }
 
 function differing(nodes: Cluster): string[] {
@@ -113,7 +90,7 @@ function newestOnDisk(nodes: Cluster, key: string): number[] {
 function runAndHeal(seed: number, given: Partial<DynamoConfig>, crashes: boolean) {
   const random = dice(seed);
   const replicas = 3 + random.below(3);
-  const nodes = cluster(replicas, { ...knobs(random, replicas), ...given });
+  const nodes = new Cluster(replicas, { ...knobs(random, replicas), ...given });
   for (let turn = 0; turn < TURNS; turn += 1) faultRound(nodes, random, crashes);
   heal(nodes, 20 * SECOND);
   return { nodes, owed: { differing: differing(nodes), hints: hints(nodes) } };
@@ -127,32 +104,24 @@ test.each([
   // No crashes in this case: a crashed coordinator forgets which writes still need hints, so hints alone would not
   // converge.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
-])(
-  'replicas converge on the newest write after healing, using $means',
-  ({ given, crashes }) => {
-    for (const seed of SEEDS) {
-      const { nodes, owed } = runAndHeal(seed, given, crashes);
-      expect({ seed, owed }).toEqual({ seed, owed: NONE });
-      for (const key of KEYS) {
-        expect({ seed, key, ids: survivors(nodes, key) }).toEqual({
-          seed,
-          key,
-          ids: newestOnDisk(nodes, key),
-        });
-      }
+])('replicas converge on the newest write after healing, using $means', ({ given, crashes }) => {
+  for (const seed of SEEDS) {
+    const { nodes, owed } = runAndHeal(seed, given, crashes);
+    expect({ seed, owed }).toEqual({ seed, owed: NONE });
+    for (const key of KEYS) {
+      expect({ seed, key, ids: survivors(nodes, key) }).toEqual({
+        seed,
+        key,
+        ids: newestOnDisk(nodes, key),
+      });
     }
-  },
-  TIMEOUT_MS,
-);
+  }
+});
 
-test(
-  'detects a hint that is dropped before its owner acknowledges it',
-  () => {
-    const owing = SEEDS.filter((seed) => {
-      const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
-      return runAndHeal(seed, given, false).owed.differing.length > 0;
-    });
-    expect(owing.length).toBeGreaterThan(0);
-  },
-  TIMEOUT_MS,
-);
+test('detects a hint that is dropped before its owner acknowledges it', () => {
+  const owing = SEEDS.filter((seed) => {
+    const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
+    return runAndHeal(seed, given, false).owed.differing.length > 0;
+  });
+  expect(owing.length).toBeGreaterThan(0);
+});

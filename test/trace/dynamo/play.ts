@@ -16,8 +16,8 @@ import { INITIAL, operationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId } from '../../../src/engine/model.ts';
 import { dynamoProtocol } from '../../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig, DynamoTimer } from '../../../src/engine/protocol/dynamo/types.ts';
-import * as bare from './cluster.ts';
 import * as describe from './describe.ts';
+import { Cluster, groups, MS, SECOND } from './cluster.ts';
 
 export interface Played {
   readonly text: string;
@@ -27,7 +27,7 @@ export interface Played {
 export function play(file: string): Played {
   const notes = new Set<string>();
   const operations = new Map<OperationId, Operation>();
-  let nodes: bare.Cluster | undefined;
+  let nodes: Cluster | undefined;
   const rendered = blocks(file).map(({ prose, command }) => {
     if (command === null) return prose.join('\n');
     const words = command.split(' ');
@@ -61,50 +61,49 @@ function blocks(file: string): Block[] {
     });
 }
 
-function parseCluster([replicas, ...fields]: readonly string[]): bare.Cluster {
+function parseCluster([replicas, ...fields]: readonly string[]): Cluster {
   const given = fields.map((field) => {
     const [name, text] = field.split('=') as [string, string];
     if (name === 'regions') return [name, text.split(',')];
     return [name, /^\d+$/.test(text) ? Number(text) : text];
   });
-  return bare.cluster(Number(replicas), Object.fromEntries(given) as Partial<DynamoConfig>);
+  return new Cluster(Number(replicas), Object.fromEntries(given) as Partial<DynamoConfig>);
 }
 
 function execute(
-  nodes: bare.Cluster,
+  nodes: Cluster,
   [verb = '', first = '', ...rest]: readonly string[],
   operations: Map<OperationId, Operation>,
 ): void {
   switch (verb) {
     case 'invoke': {
       const op = parseOperation(rest);
-      operations.set(bare.invoke(nodes, Number(first), op), op);
+      operations.set(nodes.invoke(Number(first), op), op);
       return;
     }
     case 'retry': {
       const id = parseId(rest[0]!);
-      return bare.retry(nodes, Number(first), id, operations.get(id)!);
+      return nodes.retry(Number(first), id, operations.get(id)!);
     }
     case 'deliver':
-      return first === '' ? bare.deliverAll(nodes) : bare.deliver(nodes, ...parsePair(first));
+      return first === '' ? nodes.deliverAll() : nodes.deliver(...parsePair(first));
     case 'drop':
-      if (bare.drop(nodes, ...parsePair(first)) === 0)
-        throw new Error(`nothing in flight ${first}`);
+      if (nodes.drop(...parsePair(first)) === 0) throw new Error(`nothing in flight ${first}`);
       return;
     case 'timeout': {
       const [name, id] = rest;
       const timer = id === undefined ? name! : `${name}/${parseId(id)}`;
-      return bare.timeout(nodes, Number(first), timer as DynamoTimer);
+      return nodes.timeout(Number(first), timer as DynamoTimer);
     }
     case 'pass': {
       const sides = rest[0]?.split('|').map((side) => side.split(',').map(Number));
-      const micros = Number.parseInt(first, 10) * (first.endsWith('ms') ? bare.MS : bare.SECOND);
-      return bare.run(nodes, micros, sides === undefined ? undefined : bare.groups(...sides));
+      const micros = Number.parseInt(first, 10) * (first.endsWith('ms') ? MS : SECOND);
+      return nodes.run(micros, sides === undefined ? undefined : groups(...sides));
     }
     case 'crash':
-      return bare.crash(nodes, Number(first));
+      return nodes.crash(Number(first));
     case 'restart':
-      return bare.restart(nodes, Number(first));
+      return nodes.restart(Number(first));
     case 'show':
       for (const [replica, state] of nodes.states.entries()) {
         if (state === undefined) continue;

@@ -243,6 +243,30 @@ export class Cluster {
     if (this.state(id).role.kind !== 'leader') throw new Error(`n${id} was not elected`);
   }
 
+  /** Invokes an operation, then delivers every message. */
+  perform(id: ReplicaId, op: Operation, client = 0, ordinal?: number): number {
+    const operation = this.invoke(id, op, client, ordinal);
+    this.stabilize();
+    return operation;
+  }
+
+  /** Delivers a request, and then the answer to it. */
+  exchange(from: ReplicaId, to: ReplicaId, kind?: RaftMessage['kind']): void {
+    this.deliver(from, to, kind);
+    this.deliver(to, from);
+  }
+
+  /** Runs a whole round of heartbeats. */
+  heartbeat(id: ReplicaId): void {
+    this.timeout(id, 'heartbeat');
+    this.stabilize();
+  }
+
+  reboot(id: ReplicaId): void {
+    this.crash(id);
+    this.restart(id);
+  }
+
   private clock(id: ReplicaId): Micros {
     return Math.round(this.now * (this.clocks[id] ?? 1));
   }
@@ -317,6 +341,13 @@ export class Cluster {
   private say(line: string): void {
     this.transcript.push(line);
   }
+}
+
+/** Returns a cluster whose leader is n0. */
+export function elected(options: ClusterOptions): Cluster {
+  const cluster = new Cluster(options);
+  cluster.elect(0);
+  return cluster;
 }
 
 /** Formats an operation id: `c0:1` is the second operation of client 0. */
