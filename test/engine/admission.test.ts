@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Reading } from '../../src/engine/reading/types.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
-import { ms, runOf } from './runs.ts';
+import { ms, runOf, simulated } from './runs.ts';
 import { HOSTS, pays, triangle } from './small.ts';
+import { openLoop } from './scenarios.ts';
 
 function ran(
   scenario: Scenario,
@@ -16,8 +16,7 @@ function ran(
   interventions: Intervention[] = [],
   more: Partial<Run> = {},
 ) {
-  const run = createSimulation(runOf({ scenario, interventions, ...more }));
-  run.runUntil(ms(until));
+  const run = simulated(runOf({ scenario, interventions, ...more }), ms(until));
   return Object.assign(run, { read: (reading: Reading) => evaluate(reading, run).value });
 }
 
@@ -56,17 +55,11 @@ function crowded(
   more: Partial<Scenario> = {},
 ): Scenario {
   const scenario = triangle({ mode: 'cp', initial: { stock: 100_000 }, ...service }, more);
-  const workload = {
-    kind: 'open-loop' as const,
+  const workload = openLoop(ms(gap), ms(gap), {
     start: ms(2000),
     end: ms(end + 1) - 1,
-    gapMin: ms(gap),
-    gapMax: ms(gap),
     keys: ['stock'],
-    readShare: 0,
-    payMin: 1,
-    payMax: 1,
-  };
+  });
   const crowd = Array.from({ length: clients }, (_, i) => ({
     ...scenario.clients[i % 3]!,
     id: `crowd-${i}`,

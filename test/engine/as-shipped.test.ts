@@ -10,16 +10,12 @@ import {
   resolveScenario,
 } from '../../src/engine/index.ts';
 import type { Mode, Run, Scenario, ServiceSettings } from '../../src/engine/index.ts';
-import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { check, ISLAND, ms, pay, resolved, runOf, simulated } from './runs.ts';
 
 const AS_SHIPPED = { path: 'asShipped', value: true } as const;
 const MODES = ['cp', 'ap', 'tunable'] as const;
 
-function scenarioOf(run: Partial<Run>): Scenario {
-  const resolved = resolveScenario(runOf(run));
-  if (!resolved.ok) throw new Error(`${resolved.problem.path}: ${resolved.problem.kind}`);
-  return resolved.value;
-}
+const scenarioOf = (run: Partial<Run>): Scenario => resolved(runOf(run));
 const configOf = (run: Partial<Run>): object =>
   scenarioModelCard(scenarioOf(run)).services[0]!.config;
 const shipped = (run: Partial<Run>): object =>

@@ -1,13 +1,8 @@
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
-import { asOf, createSimulation, parseScenario } from '../../src/engine/index.ts';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import type {
-  DynamoScenarioSettings,
-  Intervention,
-  OperationRecord,
-  Scenario,
-} from '../../src/engine/index.ts';
+import { check, pay, runOf, SECOND, simulated } from './runs.ts';
+import { asOf, parseScenario } from '../../src/engine/index.ts';
+import type { DynamoScenarioSettings, Intervention, Scenario } from '../../src/engine/index.ts';
+import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
 const MS = 1000;
 const HOSTS = ['a', 'b', 'c'];
@@ -18,57 +13,29 @@ function scenarioWith(
   timeline: Intervention[],
   more = {},
 ): Scenario {
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'ages',
     duration: 20 * SECOND,
     detectionDelay: 0,
     sites: HOSTS.map((id, i) => ({ id, lon: 72 + i, lat: 19 })),
     fibres: [
-      { id: 'ab', a: 'a', b: 'b', latency: { kind: 'constant', micros: LEG } },
-      { id: 'bc', a: 'b', b: 'c', latency: { kind: 'constant', micros: LEG } },
-      { id: 'ca', a: 'c', b: 'a', latency: { kind: 'constant', micros: LEG } },
+      { id: 'ab', a: 'a', b: 'b', latency: constant(LEG) },
+      { id: 'bc', a: 'b', b: 'c', latency: constant(LEG) },
+      { id: 'ca', a: 'c', b: 'a', latency: constant(LEG) },
     ],
     hosts: HOSTS.map((id) => ({ id, site: id, ...more })),
     services: { main: { mode: 'ap', hosts: HOSTS, initial: { wallet: 600 }, dynamo } },
-    clients: HOSTS.map((id) => ({
-      id,
-      site: id,
-      service: 'main',
-      host: id,
-      access: { kind: 'constant', micros: MS },
-      deadline: SECOND,
-      key: 'wallet',
-    })),
-    cuts: [],
+    clients: HOSTS.map((id) => clientAt(id, { key: 'wallet' })),
     timeline,
-  };
+  });
 }
 
-const check = (client: string, at: number): Intervention => ({
-  kind: 'invoke',
-  at,
-  client,
-  act: { kind: 'check', key: 'wallet' },
-});
-const pay = (client: string, at: number): Intervention => ({
-  kind: 'invoke',
-  at,
-  client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
-});
-
-function played(scenario: Scenario): readonly OperationRecord[] {
-  const run = { scenario, settings: [], seed: 1, interventions: [] };
-  const simulation = createSimulation({ ...run, engineRevision: ENGINE_REVISION });
-  simulation.runUntil(scenario.duration);
-  return simulation.history;
-}
+const played = (scenario: Scenario) => simulated(runOf({ scenario, seed: 1 })).history;
 
 const CUT: Intervention[] = [
   { kind: 'cut', at: 5 * SECOND, fibres: ['bc', 'ca'] },
-  pay('a', 6 * SECOND),
-  ...[1, 4, 8, 11, 16].map((at) => check('c', at * SECOND)),
+  pay(6 * SECOND, 'a', 100),
+  ...[1, 4, 8, 11, 16].map((at) => check(at * SECOND, 'c')),
   { kind: 'heal', at: 14 * SECOND, fibres: ['bc', 'ca'] },
 ];
 
@@ -83,7 +50,7 @@ test('a read’s reported age is near zero when connected, and grows with the pa
 });
 
 test('reads and payments fail once a replica may be staler than darkAfter', () => {
-  const timeline = [...CUT, pay('c', 12 * SECOND)];
+  const timeline = [...CUT, pay(12 * SECOND, 'c', 100)];
   const there = played(scenarioWith({ darkAfter: 5 * SECOND }, timeline)).filter(
     ({ client }) => client === 2,
   );
@@ -106,14 +73,14 @@ test('a read’s reported age accounts for a write whose coordinator crashed bef
   // The write reaches b but never c, and a crashes before its disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },
-    pay('a', 2 * SECOND),
+    pay(2 * SECOND, 'a', 100),
     { kind: 'crash', at: 2 * SECOND + 100 * MS, host: 'a' },
     { kind: 'unblock', at: 3 * SECOND, pairs: [['a', 'c']] },
     { kind: 'restart', at: 3 * SECOND, host: 'a' },
-    check('b', 3 * SECOND + 500 * MS),
-    check('c', 5 * SECOND),
+    check(3 * SECOND + 500 * MS, 'b'),
+    check(5 * SECOND, 'c'),
   ];
-  const slow = { disk: { kind: 'constant', micros: 300 * MS } };
+  const slow = { disk: constant(300 * MS) };
   const alone = { age: true, antiEntropyInterval: 0 };
   const [, first, second] = played(scenarioWith(alone, timeline, slow));
   const isOlder = second!.seen!.id !== first!.seen!.id;

@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
-import {
-  beginningOf,
-  clientOf,
-  createSimulation,
-  followedBy,
-  madeBy,
-} from '../../src/engine/index.ts';
+import { beginningOf, clientOf, followedBy, madeBy } from '../../src/engine/index.ts';
 import type { DynamoTimer, Flight, Mode, Observer, RaftTimer } from '../../src/engine/index.ts';
-import { runOf } from './runs.ts';
+import { runOf, simulated } from './runs.ts';
 
 const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [
   'election',
@@ -21,8 +15,7 @@ function messagesOf(mode: Mode) {
   const flights: Flight[] = [];
   const observer: Observer = { clone: () => observer, sent: (flight) => void flights.push(flight) };
   const run = runOf({ scenario: 'mumbai-island-cut', mode });
-  const simulation = createSimulation(run, { observers: () => [observer] });
-  simulation.runUntil(15_000_000);
+  const simulation = simulated(run, 15_000_000, { observers: () => [observer] });
   return { flights, simulation };
 }
 

@@ -1,13 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  ENGINE_REVISION,
-  SYSTEMS,
-  breaches,
-  createSimulation,
-  missingIn,
-  parseRun,
-  parseScenario,
-} from '../../src/engine/index.ts';
+import { SYSTEMS, breaches, missingIn, parseRun, parseScenario } from '../../src/engine/index.ts';
 import type {
   Change,
   Intervention,
@@ -21,7 +13,7 @@ import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
 import { runText } from '../../src/history-io/run-histories.ts';
 import { read } from '../history-io/history-files.ts';
-import { ms } from './runs.ts';
+import { ms, partition, runOf, simulated, switchTo, update } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const friends: Scenario = {
@@ -39,21 +31,7 @@ const act = (
   key: 'list' | 'page',
   name: string,
   fields: Record<string, string | number>,
-): Intervention => ({
-  kind: 'invoke',
-  at,
-  client,
-  act: { kind: 'change', key, change: { kind: 'act', name, fields } },
-});
-
-const runOf = (scenario: Partial<Scenario>, interventions: Intervention[], mode?: Mode): Run => ({
-  scenario: { ...friends, ...scenario },
-  ...(mode && { mode }),
-  settings: [],
-  seed: 5,
-  interventions,
-  engineRevision: ENGINE_REVISION,
-});
+): Intervention => update(at, client, key, { kind: 'act', name, fields });
 
 function shown(simulation: Simulation, key: string): (readonly string[])[] {
   return HOSTS.map((_, slot) => {
@@ -62,16 +40,13 @@ function shown(simulation: Simulation, key: string): (readonly string[])[] {
   });
 }
 
-const played = (run: Run, until: number): Simulation => {
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
-  return simulation;
-};
+const runWith = (scenario: Partial<Scenario>, interventions: Intervention[], mode?: Mode): Run =>
+  runOf({ scenario: { ...friends, ...scenario }, ...(mode && { mode }), seed: 5, interventions });
 
 const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
 test('the scripted list and text edits all succeed and converge after the repair', () => {
-  const simulation = played(runOf({}, []), ms(44_000));
+  const simulation = simulated(runWith({}, []), ms(44_000));
   expect(simulation.hands.every(({ outcome }) => outcome === 'ok')).toBe(true);
   expect(shown(simulation, 'list')).toEqual(everywhere(['diyas', 'lamps']));
   expect(shown(simulation, 'page')).toEqual(everywhere(['Diwali: laddoos diyas flowers ']));
@@ -82,7 +57,7 @@ const WITHOUT_FAULTS = friends.timeline.filter(({ kind }) => kind === 'invoke');
 test.each(['cp', 'tunable', 'ap'] as const)(
   'under %s without a partition, text edits converge with every word intact',
   (mode) => {
-    const simulation = played(runOf({ timeline: WITHOUT_FAULTS }, [], mode), ms(44_000));
+    const simulation = simulated(runWith({ timeline: WITHOUT_FAULTS }, [], mode), ms(44_000));
     const [page] = shown(simulation, 'page')[0]!;
     for (const word of ['Diwali: ', 'laddoos ', 'diyas ', 'flowers ']) expect(page).toContain(word);
     expect(shown(simulation, 'page')).toEqual(everywhere([page!]));
@@ -92,8 +67,8 @@ test.each(['cp', 'tunable', 'ap'] as const)(
 
 test('a client that saw a list item can remove it at another replica, and it stays removed after the repair', () => {
   const add = act(ms(11_000), 'meera', 'list', 'add', { item: 'rangoli' });
-  const simulation = played(
-    runOf({ timeline: [] }, [
+  const simulation = simulated(
+    runWith({ timeline: [] }, [
       { kind: 'cut', at: ms(10_000), fibres: CUT },
       add,
       { kind: 'move', at: ms(12_000), client: 'meera', host: 'delhi-1' },
@@ -108,8 +83,8 @@ test('a client that saw a list item can remove it at another replica, and it sta
 });
 
 test('a text removal deletes the characters its client saw, even after an insert shifts them', () => {
-  const simulation = played(
-    runOf({ timeline: [] }, [
+  const simulation = simulated(
+    runWith({ timeline: [] }, [
       act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
       { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
       act(ms(3000), 'kabir', 'page', 'insert', { at: 0, text: 'For us: ' }),
@@ -127,12 +102,12 @@ test('CRDT operations round-trip through a shared link', () => {
     act(ms(3000), 'lata', 'page', 'remove', { at: 1, count: 2 }),
     act(ms(4000), 'lata', 'list', 'remove', { item: 'lamps' }),
   ];
-  const run = runOf({}, acts);
+  const run = runWith({}, acts);
   const link = encodeLink({ run, playhead: 0 });
   const read = link.ok ? decodeLink(link.value) : link;
   expect(read).toMatchObject({ ok: true, value: { run: { interventions: acts } } });
   const refusedFor = (...given: Parameters<typeof act>) => {
-    const parsed = parseRun(runOf({}, [act(...given)]));
+    const parsed = parseRun(runWith({}, [act(...given)]));
     return parsed.ok ? null : [parsed.problem.kind, parsed.problem.path.replace(/^.*act\./, '')];
   };
   expect(refusedFor(1, 'lata', 'list', 'remove', { item: 'x' })).toBeNull();
@@ -154,7 +129,7 @@ test('CRDT operations round-trip through a shared link', () => {
     'change.fields.by',
   ]);
   const pays = { kind: 'change', key: 'list', change: { kind: 'pay', amount: 5 } } as const;
-  expect(parseRun(runOf({}, [{ kind: 'invoke', at: 1, client: 'lata', act: pays }])).ok).toBe(
+  expect(parseRun(runWith({}, [{ kind: 'invoke', at: 1, client: 'lata', act: pays }])).ok).toBe(
     false,
   );
 });
@@ -164,12 +139,9 @@ test('a CRDT counter converges but goes below zero when both sides of a partitio
     ...merging,
     services: { seats: merging.services['seats']! },
     clients: merging.clients.filter(({ service }) => service === 'seats'),
-    timeline: [
-      { kind: 'cut', at: ms(10_000), fibres: CUT },
-      { kind: 'heal', at: ms(16_000), fibres: CUT },
-    ],
+    timeline: partition(CUT, ms(10_000), ms(16_000)),
   };
-  const simulation = played(runOf(scenario, []), ms(20_000));
+  const simulation = simulated(runWith(scenario, []), ms(20_000));
   const measures = simulation.measures();
   const broken = (scenario.invariants ?? []).map(({ name }) => [
     name,
@@ -184,14 +156,9 @@ test('a CRDT counter converges but goes below zero when both sides of a partitio
 });
 
 test('switching from AP to CP during a partition, and back, preserves all CRDT writes', () => {
-  const to = (at: number, mode: Mode): Intervention => ({
-    kind: 'switch',
-    at,
-    service: 'shared',
-    mode,
-  });
-  const simulation = played(
-    runOf({ timeline: [] }, [
+  const to = (at: number, mode: Mode): Intervention => switchTo(mode, at, 'shared');
+  const simulation = simulated(
+    runWith({ timeline: [] }, [
       act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
       { kind: 'cut', at: ms(5000), fibres: CUT },
       act(ms(6000), 'meera', 'list', 'remove', { item: 'diyas' }),
@@ -229,8 +196,8 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
     timeline: [],
   };
   const pays = { kind: 'change', key: 'till', change: { kind: 'pay', amount: 5 } } as const;
-  const simulation = played(
-    runOf(scenario, [
+  const simulation = simulated(
+    runWith(scenario, [
       act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
       { kind: 'invoke', at: ms(2000), client: 'kabir', act: pays },
       { kind: 'invoke', at: ms(3000), client: 'kabir', act: { kind: 'check', key: 'list' } },
@@ -303,13 +270,9 @@ test('each data type accepts only the merge rules and units that apply to it', (
 });
 
 test('a live intervention is accepted exactly when a run containing it would pass validation', () => {
-  const simulation = played(runOf({ ...merging, timeline: [] }, []), ms(100));
-  const asks = (client: string, key: string, change: Replacement | Change): Intervention => ({
-    kind: 'invoke',
-    at: ms(200),
-    client,
-    act: { kind: 'change', key, change },
-  });
+  const simulation = simulated(runWith({ ...merging, timeline: [] }, []), ms(100));
+  const asks = (client: string, key: string, change: Replacement | Change): Intervention =>
+    update(ms(200), client, key, change);
   const item = (name: string) => ({ kind: 'act', name, fields: { item: 'diyas' } }) as const;
   const requests = [
     asks('sunita', 'likes', { kind: 'set', amount: 5 }),

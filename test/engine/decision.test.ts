@@ -5,6 +5,7 @@ import { builtIn, createSimulation, resolveScenario } from '../../src/engine/ind
 import * as engine from '../../src/engine/internal.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
 import { branchesOf } from '../../src/engine/reading/branches.ts';
+import { simulated } from './runs.ts';
 
 const { DEFAULT_DECISION, FAILURE_SPAN, GRID_RUN_END, gridTask, planGrid, summariseCell } = engine;
 const PROVE = Boolean(process.env['PROVE']);
@@ -156,11 +157,9 @@ test('a branch from a shared start is the run that it would be alone', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
-    const simulation = createSimulation(
-      { ...run, interventions: [...interventions] },
-      { measured: false },
-    );
-    simulation.runUntil(until);
+    const simulation = simulated({ ...run, interventions: [...interventions] }, until, {
+      measured: false,
+    });
     return simulation.traceHash();
   });
   const branches = [...branchesOf(createSimulation(run, { measured: false }), failures, until)];

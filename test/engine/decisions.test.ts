@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../src/cli/simulate.ts';
 import { simulateRun } from '../../src/cli/report.ts';
-import { ENGINE_REVISION, resolveScenario, respelledRun } from '../../src/engine/index.ts';
+import { resolveScenario, respelledRun } from '../../src/engine/index.ts';
 import type { Run, Scenario, Setting } from '../../src/engine/index.ts';
 import type { TimelineEntry } from '../../src/engine/scenario/types.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { renameInStrategies } from '../../src/store/editor/strategies.ts';
 import { A_OFF, CITIES, balancesOf, threeCityScenario } from './paytm/random-runs.ts';
-import { ms } from './runs.ts';
+import { ms, runOf, update, valueOf } from './runs.ts';
+import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const KEYS = 'services.main.keys.state';
 const board: Scenario = {
@@ -23,33 +24,24 @@ const board: Scenario = {
   duration: ms(12_000),
 };
 
-const runOf = (scenario: Scenario, settings: Record<string, Setting['value']> = {}): Run => ({
-  scenario,
-  seed: 1,
-  settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
-});
-const played = (...run: Parameters<typeof runOf>) => simulateRun(runOf(...run), null);
-const hashOf = (...run: Parameters<typeof runOf>) => played(...run).report.traceHash;
+const runWith = (scenario: Scenario, settings: Record<string, Setting['value']> = {}): Run =>
+  runOf({
+    scenario,
+    seed: 1,
+    settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
+  });
+const played = (...run: Parameters<typeof runWith>) => simulateRun(runWith(...run), null);
+const hashOf = (...run: Parameters<typeof runWith>) => played(...run).report.traceHash;
 
-function problemOf(...run: Parameters<typeof runOf>) {
-  const resolved = resolveScenario(runOf(...run));
+function problemOf(...run: Parameters<typeof runWith>) {
+  const resolved = resolveScenario(runWith(...run));
   return resolved.ok ? null : resolved.problem;
 }
 
-function linkOf(run: Run): string {
-  const link = encodeLink({ run, playhead: 0 });
-  if (!link.ok) throw new Error(JSON.stringify(link.problem));
-  return link.value;
-}
+const linkOf = (run: Run): string => valueOf(encodeLink({ run, playhead: 0 }));
 
-const writes = (at: number, city: string, amount: number): TimelineEntry => ({
-  kind: 'invoke',
-  at: ms(at),
-  client: `main-${city}`,
-  act: { kind: 'change', key: 'state', change: { kind: 'set', amount } },
-});
+const writes = (at: number, city: string, amount: number): TimelineEntry =>
+  update(ms(at), `main-${city}`, 'state', { kind: 'set', amount });
 
 describe('a timeline entry with an id', () => {
   const toCp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'cp' } as const;
@@ -76,8 +68,8 @@ describe('a timeline entry with an id', () => {
     };
     const moved = hashOf(having({ ...toCp, at: ms(6000) }));
     expect(moved).not.toBe(hashOf(scripted));
-    expect(await hash(runOf(scripted), '--set', 'timeline.to-cp.at=6s')).toBe(moved);
-    expect(await hash(runOf(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
+    expect(await hash(runWith(scripted), '--set', 'timeline.to-cp.at=6s')).toBe(moved);
+    expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
   test('a strategy that switches the entry off loses its guarantee if a setting switches it back on', () => {
@@ -124,10 +116,7 @@ describe('a list as a setting value', () => {
       expect(report.invariants[0]!.promised).toBe(true);
       return simulation.history.map(({ outcome }) => outcome === 'ok');
     };
-    expect([served('a'), served('b')]).toEqual([
-      [true, false],
-      [false, true],
-    ]);
+    expect([served('a'), served('b')]).toEqual(bothWays(true, false));
   });
 
   test('is not mutated when a setting overrides one of its items', () => {
@@ -140,7 +129,7 @@ describe('a list as a setting value', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
-    expect(respelledRun(runOf(voting(['A', ' b'])))).toEqual(runOf(voting(['a', 'b'])));
+    expect(respelledRun(runWith(voting(['A', ' b'])))).toEqual(runWith(voting(['a', 'b'])));
     const renamed = renameInStrategies(voting(['a', 'b']), 'hosts', (id) =>
       id === 'a' ? null : 'x',
     );
@@ -148,7 +137,7 @@ describe('a list as a setting value', () => {
   });
 
   test('round-trips through a link', () => {
-    const run = runOf(board, { [MEMBERS]: ['a', 'b'] });
+    const run = runWith(board, { [MEMBERS]: ['a', 'b'] });
     expect(decodeLink(linkOf(run))).toMatchObject({ value: { run } });
   });
 });

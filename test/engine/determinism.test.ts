@@ -1,6 +1,6 @@
 import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { runOf, SECOND, simulated } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
@@ -9,14 +9,7 @@ const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const END = 22 * SECOND;
 
 function crowd(mode: Mode, seed: number): Run {
-  return {
-    scenario: 'mumbai-island-cut',
-    mode,
-    seed,
-    settings: [],
-    interventions: [],
-    engineRevision: 1,
-  };
+  return runOf({ scenario: 'mumbai-island-cut', mode, seed });
 }
 
 function ended(simulation: Simulation, end = END): string {
@@ -86,13 +79,13 @@ test('every mode gets the same random draws and the same client requests', () =>
       },
     });
     simulation.runUntil(END);
-    const asked = simulation.history.map(({ id, op, invokedAt, deadline, place }) => ({
-      id,
-      op,
-      invokedAt,
-      deadline,
-      place,
-    }));
+    const asked = simulation.history.map((one) => [
+      one.id,
+      one.op,
+      one.invokedAt,
+      one.deadline,
+      one.place,
+    ]);
     return { drawn, asked };
   });
   const [cp, ap, tunable] = byMode;
@@ -105,8 +98,7 @@ test('every mode gets the same random draws and the same client requests', () =>
 });
 
 test('no-op, past and invalid interventions are rejected and leave the run unchanged', () => {
-  const simulation = createSimulation(crowd('ap', 1));
-  simulation.runUntil(SECOND);
+  const simulation = simulated(crowd('ap', 1), SECOND);
   const refused = simulation.intervene({ kind: 'heal', at: SECOND + 1, fibres: ['harbour'] });
   expect(refused).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ kind: 'restart', at: SECOND + 1, host: 'bkc' })).toEqual({

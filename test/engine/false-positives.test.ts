@@ -6,6 +6,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { check, ms, runOf, simulated } from './runs.ts';
+import { openLoop } from './scenarios.ts';
 
 test('sequential overwrites are not reported as lost writes when there are fewer replicas than hosts', () => {
   const main = { ...mumbai.services['main']!, mode: 'tunable' as const };
@@ -17,17 +18,12 @@ test('sequential overwrites are not reported as lost writes when there are fewer
           services: { main: { ...main, dynamo: { n } } },
           clients: mumbai.clients.map((client, i) => ({
             ...client,
-            workload: {
-              kind: 'open-loop',
-              gapMin: ms(2000),
-              gapMax: ms(2000),
+            workload: openLoop(ms(2000), ms(2000), {
               start: ms(1000 * (i + 1)),
-              keys: ['wallet'],
               readShare: 0.3,
-              payMin: 1,
               payMax: 9,
               blind: true,
-            },
+            }),
           })),
         },
       }),

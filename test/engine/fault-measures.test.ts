@@ -1,24 +1,16 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { check, runOf, simulated, update } from './runs.ts';
+import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const MS = 1000;
 const [NARIMAN, ANDHERI] = [0, 3];
 const HOSTS = mumbai.hosts.map(({ id }) => id);
 
-const pay = (ms: number, client: string, amount = 100): Intervention => ({
-  kind: 'invoke',
-  at: ms * MS,
-  client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
-});
-const check = (ms: number, client: string): Intervention => ({
-  kind: 'invoke',
-  at: ms * MS,
-  client,
-  act: { kind: 'check', key: 'wallet' },
-});
+const pay = (ms: number, client: string, amount = 100): Intervention =>
+  update(ms * MS, client, 'wallet', { kind: 'pay', amount });
+const checks = (ms: number, client: string): Intervention => check(ms * MS, client);
 type PairKind = 'block' | 'unblock' | 'hold' | 'release';
 const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Intervention => ({
   kind,
@@ -26,25 +18,23 @@ const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Interve
   pairs: list,
 });
 const allOf = (host: string): [string, string][] =>
-  HOSTS.filter((other) => other !== host).flatMap((other): [string, string][] => [
-    [host, other],
-    [other, host],
-  ]);
+  HOSTS.filter((other) => other !== host).flatMap((other): [string, string][] =>
+    bothWays(host, other),
+  );
 
 function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): Simulation {
-  const simulation = createSimulation({
-    scenario: 'mumbai',
-    mode: 'ap',
-    settings: [
-      { path: 'services.main.readRepair', value: 'off' },
-      { path: 'services.main.dynamo.antiEntropyInterval', value: antiEntropyMs * MS },
-    ],
-    seed: 1,
-    interventions: acts.toSorted((a, b) => a.at - b.at),
-    engineRevision: 1,
-  });
-  simulation.runUntil(until * MS);
-  return simulation;
+  return simulated(
+    runOf({
+      mode: 'ap',
+      settings: [
+        { path: 'services.main.readRepair', value: 'off' },
+        { path: 'services.main.dynamo.antiEntropyInterval', value: antiEntropyMs * MS },
+      ],
+      seed: 1,
+      interventions: acts.toSorted((a, b) => a.at - b.at),
+    }),
+    until * MS,
+  );
 }
 
 function causeOf(simulation: Simulation): unknown {
@@ -55,7 +45,7 @@ function causeOf(simulation: Simulation): unknown {
 
 test('block: a stale read’s cause names the pair of hosts between which the write was dropped', () => {
   const simulation = play(
-    [pairs('block', 1900, ['nariman-point', 'andheri']), pay(2000, 'asha'), check(2300, 'ravi')],
+    [pairs('block', 1900, ['nariman-point', 'andheri']), pay(2000, 'asha'), checks(2300, 'ravi')],
     3000,
   );
   expect(causeOf(simulation)).toMatchObject({ kind: 'cut', pair: [NARIMAN, ANDHERI] });
@@ -66,7 +56,7 @@ test('block: a stale read’s cause names the pair of hosts between which the wr
 
 test('block: a stale read is attributed to the block even if no write was sent to the isolated host', () => {
   const simulation = play(
-    [pairs('block', 1000, ...allOf('andheri')), pay(2500, 'asha'), check(2800, 'ravi')],
+    [pairs('block', 1000, ...allOf('andheri')), pay(2500, 'asha'), checks(2800, 'ravi')],
     3500,
   );
   expect(causeOf(simulation)).toMatchObject({
@@ -81,9 +71,9 @@ test('hold: a stale read is attributed to the held message', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
-    check(2300, 'ravi'),
+    checks(2300, 'ravi'),
     pairs('release', 2600, ['nariman-point', 'andheri']),
-    check(2800, 'ravi'),
+    checks(2800, 'ravi'),
   ];
   const simulation = play(acts, 3500);
   const cause = causeOf(simulation) as { lag: number };
@@ -99,7 +89,7 @@ test('pause: a read queued ahead of a write is stale, and is attributed to the p
     [
       { kind: 'pause', at: 1995 * MS, host: 'andheri' },
       pay(2000, 'asha'),
-      check(2010, 'ravi'),
+      checks(2010, 'ravi'),
       { kind: 'resume', at: 2200 * MS, host: 'andheri' },
     ],
     3500,
@@ -183,9 +173,9 @@ test('a client moved across a partition uses its new host', () => {
       { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
       { kind: 'move', at: 1500 * MS, client: 'asha', host: 'andheri' },
       pay(2000, 'asha'),
-      check(3000, 'asha'),
+      checks(3000, 'asha'),
       { kind: 'move', at: 3500 * MS, client: 'asha', host: 'nariman-point' },
-      check(4000, 'asha'),
+      checks(4000, 'asha'),
     ],
     5000,
   );

@@ -1,12 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { runOf, SECOND, simulated } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { forAll } from '../for-all.ts';
+import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const RUNS = process.env['PROVE'] ? 60 : 4;
@@ -20,10 +21,7 @@ const MIXED_FAULTS: readonly Intervention[] = [
   {
     kind: 'hold',
     at: 3 * SECOND,
-    pairs: [
-      ['vashi', 'bkc'],
-      ['bkc', 'vashi'],
-    ],
+    pairs: bothWays('vashi', 'bkc'),
   },
   { kind: 'pause', at: 3.5 * SECOND, host: 'worli' },
   { kind: 'set', at: 4 * SECOND, path: 'fibres.harbour.loss', value: 0.2 },
@@ -35,10 +33,7 @@ const MIXED_FAULTS: readonly Intervention[] = [
   {
     kind: 'release',
     at: 6.5 * SECOND,
-    pairs: [
-      ['vashi', 'bkc'],
-      ['bkc', 'vashi'],
-    ],
+    pairs: bothWays('vashi', 'bkc'),
   },
   { kind: 'unblock', at: 7 * SECOND, pairs: [['bkc', 'worli']] },
   { kind: 'crash', at: 7.5 * SECOND, host: 'vashi' },
@@ -48,14 +43,7 @@ const MIXED_FAULTS: readonly Intervention[] = [
 
 function run(mode: Mode, interventions: readonly Intervention[] = MIXED_FAULTS, seed = 4): Run {
   const scenario = 'mumbai-island-cut';
-  return {
-    scenario,
-    mode,
-    settings: [],
-    seed,
-    interventions: [...interventions],
-    engineRevision: 1,
-  };
+  return runOf({ scenario, mode, seed, interventions: [...interventions] });
 }
 
 function ended(simulation: Simulation, at: number): string {
@@ -102,8 +90,7 @@ describe.each(MODES)('interventions under %s', (mode) => {
 });
 
 test('simulation.faults lists the active faults and omits whatever is at its default', () => {
-  const simulation = createSimulation(run('ap'));
-  simulation.runUntil(SECOND);
+  const simulation = simulated(run('ap'), SECOND);
   const none = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
   expect(simulation.faults).toEqual(none);
   simulation.runUntil(5.7 * SECOND);
@@ -112,10 +99,7 @@ test('simulation.faults lists the active faults and omits whatever is at its def
   expect(waiting).toBeGreaterThan(20);
   expect(simulation.faults).toEqual({
     blocked: [['bkc', 'worli']],
-    held: [
-      ['bkc', 'vashi'],
-      ['vashi', 'bkc'],
-    ],
+    held: bothWays('bkc', 'vashi'),
     fibres: {
       harbour: { loss: 0.2, extra: 0, stormUntil: null },
       airoli: { loss: 0, extra: 30_000, stormUntil: null },
@@ -194,13 +178,13 @@ test('every mode gets the same random draws and client requests, with many kinds
       },
     });
     simulation.runUntil(15 * SECOND);
-    const asked = simulation.history.map(({ id, op, invokedAt, deadline, place }) => ({
-      id,
-      op,
-      invokedAt,
-      deadline,
-      place,
-    }));
+    const asked = simulation.history.map((one) => [
+      one.id,
+      one.op,
+      one.invokedAt,
+      one.deadline,
+      one.place,
+    ]);
     return { drawn, asked };
   });
   const [cp, ap, tunable] = byMode;
@@ -278,8 +262,7 @@ test('a run with random faults has the same hash when cloned or replayed from it
     (mode, acts, seed, when) => {
       const ordered = acts.toSorted((a, b) => a.at - b.at);
       const faultyRun = run(mode, ordered, seed);
-      const straight = createSimulation(faultyRun);
-      straight.runUntil(when);
+      const straight = simulated(faultyRun, when);
       const fork = straight.clone();
       const hash = ended(straight, 15 * SECOND);
       expect(ended(fork, 15 * SECOND)).toBe(hash);
@@ -302,8 +285,7 @@ test('Raft stays linearizable under random faults', () => {
     fc.nat(1000),
     (acts, seed) => {
       const ordered = acts.toSorted((a, b) => a.at - b.at);
-      const simulation = createSimulation(run('cp', ordered, seed));
-      simulation.runUntil(18 * SECOND);
+      const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);
       expect(simulation.measures().verdict).not.toBe('violated');
     },
   );

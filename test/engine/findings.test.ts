@@ -4,7 +4,7 @@ import { findingWarnings } from '../../src/cli/findings-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
-import { ms } from './runs.ts';
+import { ms, switchTo } from './runs.ts';
 import { changes, pays, reads, reported, triangle } from './small.ts';
 
 const under = (strategy: string, ...more: Run['settings']) => ({
@@ -145,12 +145,7 @@ describe('guaranteed invariants', () => {
       ],
     },
   );
-  const to = (mode: 'ap' | 'cp', at = 1000): Intervention => ({
-    kind: 'switch',
-    at: ms(at),
-    service: 'main',
-    mode,
-  });
+  const to = (mode: 'ap' | 'cp', at = 1000): Intervention => switchTo(mode, ms(at));
   const overwritten = { path: 'services.main.keys.stock.join', value: 'last-writer' };
   const ALWAYS = ['converged', 'nothing-lost'];
 

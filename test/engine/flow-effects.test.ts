@@ -6,7 +6,7 @@ import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Filter } from '../../src/engine/reading/types.ts';
 import { microservices } from '../../src/engine/systems/microservices/scenario.ts';
-import { ms, runOf, simulated } from './runs.ts';
+import { ms, partition, runOf, simulated } from './runs.ts';
 
 const scenario = {
   ...microservices,
@@ -24,10 +24,7 @@ function order(client: string, strategy: string | null, ...faults: Intervention[
     interventions: [{ kind: 'invoke', at: ms(1000), client, act }, ...faults],
   });
 }
-const off = (callee: string): Intervention[] => [
-  { kind: 'cut', at: ms(3000), fibres: [`${callee}-line`] },
-  { kind: 'heal', at: ms(8000), fibres: [`${callee}-line`] },
-];
+const off = (callee: string): Intervention[] => partition([`${callee}-line`], ms(3000), ms(8000));
 const count = (run: Simulation, filter: Filter) =>
   evaluate({ measure: 'requests', ...filter }, run).value;
 const callsOf = (run: Simulation) => Object.values(run.flows!.seen('desk').trails)[0]!.calls;

@@ -1,18 +1,12 @@
 import { expect, test } from 'vitest';
-import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
+import { runOf, simulated } from './runs.ts';
 
 test('in a retry storm, the displayed payment counts match the engine’s own tally', () => {
-  const simulation = createSimulation(
-    {
-      scenario: 'upi-evening',
-      settings: [{ path: 'strategy', value: 'storm' }],
-      seed: 1,
-      interventions: [],
-      engineRevision: ENGINE_REVISION,
-    },
+  const simulation = simulated(
+    runOf({ scenario: 'upi-evening', settings: [{ path: 'strategy', value: 'storm' }], seed: 1 }),
+    68_000_000,
     { measured: false, notes: true },
   );
-  simulation.runUntil(68_000_000);
   expect(simulation.flows!.seen('switch')).toMatchObject({ checks: [], pending: [] });
   simulation.runUntil(98_000_000);
   const seen = simulation.flows!.seen('switch');

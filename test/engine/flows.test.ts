@@ -4,7 +4,7 @@ import { paymentsOf } from '../../src/engine/datatypes/flow/record.ts';
 import type { FlowStage, FlowTable } from '../../src/engine/datatypes/flow/table.ts';
 import * as named from '../../src/engine/datatypes/flow/tables.ts';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
-import { ENGINE_REVISION, parseScenario, respelledRun } from '../../src/engine/index.ts';
+import { parseScenario, respelledRun } from '../../src/engine/index.ts';
 import type { Change, Intervention, KeySettings, Run, Scenario } from '../../src/engine/index.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { checkFlow } from '../../src/engine/scenario/flow-references.ts';
@@ -14,7 +14,7 @@ import { en } from '../../src/i18n/problems/en.ts';
 import { hiLatn } from '../../src/i18n/problems/hi-latn.ts';
 import { hi } from '../../src/i18n/problems/hi.ts';
 import { threeCityScenario } from './paytm/random-runs.ts';
-import { ms } from './runs.ts';
+import { blockage, ms, partition, runOf, update } from './runs.ts';
 
 const [ASHA, RAVI] = ['near:asha', 'far:ravi'];
 const FLOW = 'services.shop.keys.near.flow';
@@ -53,35 +53,18 @@ function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scen
 }
 const own = (flow: FlowTable): KeySettings => ({ kind: 'flow', flow });
 
-const asks = (at: number, change: Change): Intervention => ({
-  kind: 'invoke',
-  at: ms(at),
-  client: 'shop',
-  act: { kind: 'change', key: ASHA, change },
-});
+const asks = (at: number, change: Change): Intervention => update(ms(at), 'shop', ASHA, change);
 const pays = (at: number, amount: number): Intervention =>
   asks(at, { kind: 'act', name: 'pay-to', fields: { to: RAVI, amount } });
 
 const PAYMENTS = [pays(1000, 100), pays(3000, 200), pays(6500, 300)];
-const CUT: Intervention[] = [
-  { kind: 'cut', at: ms(2000), fibres: ['ab', 'bc'] },
-  { kind: 'heal', at: ms(12_000), fibres: ['ab', 'bc'] },
-];
-const REPLIES_LOST: Intervention[] = [
-  { kind: 'block', at: ms(2000), pairs: [['b', 'a']] },
-  { kind: 'unblock', at: ms(12_000), pairs: [['b', 'a']] },
-];
+const CUT: Intervention[] = partition(['ab', 'bc'], ms(2000), ms(12_000));
+const REPLIES_LOST: Intervention[] = blockage([['b', 'a']], ms(2000), ms(12_000));
 
-const runOf = (scenario: Scenario): Run => ({
-  scenario,
-  seed: 1,
-  settings: [],
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
-});
+const runWith = (scenario: Scenario): Run => runOf({ scenario, seed: 1 });
 
 function played(scenario: Scenario) {
-  const { simulation, report } = simulateRun(runOf(scenario), null);
+  const { simulation, report } = simulateRun(runWith(scenario), null);
   return {
     simulation,
     hash: report.traceHash,
@@ -312,5 +295,5 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
 
 test('stage and call names are normalised for case and surrounding spaces', () => {
   const typed = outbox({ call: ['Credit'], onOk: ' PAID' });
-  expect(respelledRun(runOf(shop(own(typed))))).toEqual(runOf(shop(own(outbox()))));
+  expect(respelledRun(runWith(shop(own(typed))))).toEqual(runWith(shop(own(outbox()))));
 });

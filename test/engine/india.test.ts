@@ -1,32 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { pay, runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import { builtIn } from '../../src/engine/scenario/library/index.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
 
 const india = builtIn('india')!;
 const cutOf = (id: string): string[] => india.cuts.find((cut) => cut.id === id)!.fibres;
 
 function run(mode: Mode, cut: string, parts: Partial<Run> = {}): Run {
-  return {
+  return runOf({
     scenario: 'india',
     mode,
     settings: [{ path: 'crowd.size', value: 18 }],
     seed: 3,
     interventions: [{ kind: 'cut', at: 10 * SECOND, fibres: cutOf(cut) }],
-    engineRevision: ENGINE_REVISION,
     ...parts,
-  };
+  });
 }
 
-function played(of: Run, until = 30 * SECOND): Simulation {
-  const simulation = createSimulation(of);
-  simulation.runUntil(until);
-  return simulation;
-}
+const played = (of: Run, until = 30 * SECOND): Simulation => simulated(of, until);
 
 const placeOf = ({ place }: OperationRecord): string => india.sites[place]!.id;
 const levels = (level: string): Run['settings'] => [
@@ -144,12 +138,9 @@ test('isolating one rack affects only the requests sent to it', () => {
 });
 
 test('clients in the three cities and in Indore all pay from the same wallet', () => {
-  const acts: Intervention[] = india.clients.map(({ id }, index) => ({
-    kind: 'invoke',
-    at: (index + 2) * SECOND,
-    client: id,
-    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
-  }));
+  const acts: Intervention[] = india.clients.map(({ id }, index) =>
+    pay((index + 2) * SECOND, id, 100),
+  );
   const { history } = played(run('cp', 'one-rack', { settings: [], interventions: acts }));
   expect(history.map(placeOf)).toEqual(['mumbai', 'delhi', 'bengaluru', 'indore']);
   expect(history.map(({ data }) => data)).toEqual([500, 400, 300, 200]);

@@ -5,7 +5,7 @@ import { inspectDynamo } from '../../src/engine/protocol/dynamo/inspect.ts';
 import { inspectRaft } from '../../src/engine/protocol/raft/inspect.ts';
 import * as bareDynamo from '../trace/dynamo/cluster.ts';
 import { elected } from '../trace/raft/cluster.ts';
-import { runOf } from './runs.ts';
+import { runOf, simulated } from './runs.ts';
 
 const CUT_OFF = 10_000_000;
 
@@ -18,8 +18,7 @@ function raftsOf(simulation: Simulation): RaftInspection[] {
 }
 
 test('the leader’s inspected log agrees with each follower’s at the reported match index', () => {
-  const simulation = createSimulation(runOf({ scenario: 'mumbai-island-cut', mode: 'cp' }));
-  simulation.runUntil(CUT_OFF - 1);
+  const simulation = simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'cp' }), CUT_OFF - 1);
   const rafts = raftsOf(simulation);
   const leaders = rafts.filter(({ role }) => role === 'leader');
   expect(leaders).toHaveLength(1);
@@ -92,10 +91,10 @@ test('suspected replicas are listed by index, not in the order they went silent'
 });
 
 test('inspecting a crashed replica returns undefined', () => {
-  const simulation = createSimulation(
+  const simulation = simulated(
     runOf({ interventions: [{ kind: 'crash', at: 1_000_000, host: 'bkc' }] }),
+    1_000_001,
   );
-  simulation.runUntil(1_000_001);
   const down = simulation.replicas.filter(({ up }) => !up);
   expect(down).toHaveLength(1);
   for (const { slot, up } of simulation.replicas) {
@@ -107,8 +106,7 @@ test.each<Mode>(['cp', 'ap'])(
   'under %s, a protocol event formatted alone matches its line in the event log',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
-    const simulation = createSimulation(run, { notes: true });
-    simulation.runUntil(CUT_OFF + 5_000_000);
+    const simulation = simulated(run, CUT_OFF + 5_000_000, { notes: true });
     const recordOf = simulation.operation.bind(simulation);
     let compared = 0;
     for (const { time, slot, note } of simulation.notes) {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
+import { runOf, SECOND } from './runs.ts';
+import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation, Workload } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { openLoop } from './scenarios.ts';
 
 const HOUR = 3600 * SECOND;
 const AFTER = 200;
@@ -18,16 +19,7 @@ function hour(snapshotAfter: number): Run {
     snapshotAfter,
   };
   const [asha] = mumbai.clients;
-  const workload = {
-    kind: 'open-loop' as const,
-    gapMin: SECOND,
-    gapMax: 2 * SECOND,
-    start: 0,
-    keys: ['wallet'],
-    readShare: 0,
-    payMin: 1,
-    payMax: 1,
-  } satisfies Workload;
+  const workload = openLoop(SECOND, 2 * SECOND, {}) satisfies Workload;
   const scenario = {
     ...mumbai,
     name: 'an-hour',
@@ -35,7 +27,7 @@ function hour(snapshotAfter: number): Run {
     services: { main: { mode: 'cp', hosts, initial: { wallet: 1_000_000 }, raft } as const },
     clients: [{ ...asha!, workload }],
   };
-  return { scenario, settings: [], seed: 7, interventions: [], engineRevision: ENGINE_REVISION };
+  return runOf({ scenario });
 }
 
 function most(simulation: Simulation): { entries: number; records: number; applied: number } {

@@ -1,55 +1,42 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation, ENGINE_REVISION, overall } from '../../src/engine/index.ts';
+import { overall } from '../../src/engine/index.ts';
 import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
+import { runOf, simulated } from './runs.ts';
+import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 
 const MS = 1000;
 const TOWNS = ['surat', 'nashik', 'pune'];
 
 function lossyScenario(mode: Mode, loss: number, transport: 'tcp' | 'datagram'): Scenario {
   const people = TOWNS.flatMap((town) => [1, 2, 3].map((n) => ({ town, n })));
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'lossy-towns',
     duration: 120_000 * MS,
-    detectionDelay: 200 * MS,
     transport,
     sites: TOWNS.map((id, i) => ({ id, lon: 73 + i / 2, lat: 19 + i })),
     fibres: TOWNS.map((a, i) => {
       const b = TOWNS[(i + 1) % 3]!;
-      return { id: `${a}-${b}`, a, b, loss, latency: { kind: 'constant', micros: 8 * MS } };
+      return { id: `${a}-${b}`, a, b, loss, latency: constant(8 * MS) };
     }),
-    hosts: TOWNS.map((id) => ({ id, site: id })),
     services: { main: { mode, hosts: TOWNS, initial: { mill: 90_000, shop: 90_000 } } },
-    clients: people.map(({ town, n }) => ({
-      id: `${town}-${n}`,
-      site: town,
-      service: 'main',
-      host: town,
-      access: { kind: 'constant', micros: MS },
-      deadline: 900 * MS,
-      workload: {
-        kind: 'open-loop',
-        gapMin: 950 * MS,
-        gapMax: 1050 * MS,
-        start: 1000 * MS,
-        end: 118_000 * MS,
-        keys: ['mill', 'shop'],
-        readShare: 0.5,
-        payMin: 1,
-        payMax: 9,
-      },
-    })),
-    cuts: [],
-    timeline: [],
-  };
+    clients: people.map(({ town, n }) =>
+      clientAt(town, {
+        id: `${town}-${n}`,
+        deadline: 900 * MS,
+        workload: openLoop(950 * MS, 1050 * MS, {
+          start: 1000 * MS,
+          end: 118_000 * MS,
+          keys: ['mill', 'shop'],
+          readShare: 0.5,
+          payMax: 9,
+        }),
+      }),
+    ),
+  });
 }
 
 function measured(mode: Mode, loss: number, transport: 'tcp' | 'datagram' = 'tcp'): Measures {
-  const scenario = lossyScenario(mode, loss, transport);
-  const run = { scenario, settings: [], seed: 11, interventions: [] };
-  const simulation = createSimulation({ ...run, engineRevision: ENGINE_REVISION });
-  simulation.runUntil(scenario.duration);
-  return simulation.measures();
+  return simulated(runOf({ scenario: lossyScenario(mode, loss, transport), seed: 11 })).measures();
 }
 
 const answered = ({ byPlace }: Measures): number => overall(byPlace)!;

@@ -3,38 +3,21 @@ import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { forAll } from '../for-all.ts';
+import { check, ms, pay, runOf, simulated } from './runs.ts';
 
-const ms = (count: number): number => count * 1000;
-const PAYS: Intervention = {
-  kind: 'invoke',
-  at: ms(1100),
-  client: 'asha',
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
-};
-const checks = (at: number): Intervention => ({
-  kind: 'invoke',
-  at: ms(at),
-  client: 'asha',
-  act: { kind: 'check', key: 'wallet' },
-});
+const PAYS: Intervention = pay(ms(1100), 'asha', 100);
+const checks = (at: number): Intervention => check(ms(at), 'asha');
 const answer = (tells?: number): Intervention => ({
   kind: 'answer',
   at: ms(1000),
   client: 'asha',
   ...(tells !== undefined && { tells }),
 });
-const runOf = (interventions: Intervention[], mode: Mode = 'cp'): Run => ({
-  scenario: 'mumbai',
-  mode,
-  settings: [],
-  seed: 7,
-  interventions,
-  engineRevision: 1,
-});
+const runWith = (interventions: Intervention[], mode: Mode = 'cp'): Run =>
+  runOf({ mode, interventions });
 
 function outcomesOf(interventions: Intervention[]) {
-  const simulation = createSimulation(runOf(interventions));
-  simulation.runUntil(ms(3000));
+  const simulation = simulated(runWith(interventions), ms(3000));
   return {
     answers: simulation.hands.map(({ outcome, data, seen }) => data ?? seen?.data ?? outcome),
     violations: simulation.measures().violations.map(({ kind }) => kind),
@@ -75,8 +58,7 @@ test('an injected reply is not sent while the client’s host is down', () => {
 });
 
 test('injecting a reply is rejected if it repeats the pending one or does not suit the key’s data type', () => {
-  const simulation = createSimulation(runOf([answer(5)]));
-  simulation.runUntil(ms(1000));
+  const simulation = simulated(runWith([answer(5)]), ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();
   const { id: client } = createSimulation({ ...runOf([]), scenario: 'merging' }).scenario
@@ -105,7 +87,7 @@ test('with random injected replies under load, a clone has the same hash and mea
     acts,
     fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
     (drawn, mode) => {
-      const run = runOf(
+      const run = runWith(
         drawn.toSorted((a, b) => a.at - b.at),
         mode,
       );

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, RaftScenarioSettings, Simulation } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { ISLAND, ms, pay, runOf } from './runs.ts';
+import { ISLAND, ms, pay, runOf, simulated } from './runs.ts';
 
 const ALL = mumbai.hosts.map(({ id }) => id);
 const SOUTH = ['nariman-point', 'worli'];
@@ -30,11 +29,10 @@ function cutOff(
     timeline: [...timeline, { kind: 'cut' as const, at: ms(4000), fibres: ISLAND }],
   };
   const acts = [pay(ms(6000), 'asha', 100), pay(ms(6000), 'ravi', 50), ...interventions];
-  const simulation = createSimulation(
+  return simulated(
     runOf({ scenario, interventions: acts.toSorted((a, b) => a.at - b.at) }),
+    ms(9000),
   );
-  simulation.runUntil(ms(9000));
-  return simulation;
 }
 
 const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
@@ -63,20 +61,17 @@ test('a sole voter remains leader when all other replicas crash', () => {
   const simulation = cutOff({}, [members(ms(2000), ['bkc']), ...silent]);
   const bkc = ALL.indexOf('bkc');
   const { term } = simulation.facts(bkc)!;
-  const before = createSimulation(simulation.run);
-  before.runUntil(ms(3000));
+  const before = simulated(simulation.run, ms(3000));
   expect(before.facts(bkc)).toMatchObject({ role: 'leader', term });
 });
 
 test('a membership change made during a run is applied, and replays identically', () => {
-  const simulation = createSimulation(runOf({}));
-  simulation.runUntil(ms(2000));
+  const simulation = simulated(runOf({}), ms(2000));
   expect(simulation.intervene(members(ms(2001), ALL))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(members(ms(2001), ['pune']))).toMatchObject({ what: 'pune' });
   expect(simulation.intervene(members(ms(2001), NORTH))).toBeNull();
   simulation.runUntil(ms(4000));
   expect(groupsOf(simulation)).toEqual(ALL.map(() => [[2, 3, 4]]));
-  const again = createSimulation(simulation.run);
-  again.runUntil(ms(4000));
+  const again = simulated(simulation.run, ms(4000));
   expect(again.traceHash()).toBe(simulation.traceHash());
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ENGINE_REVISION, SYSTEMS, createSimulation, missingIn } from '../../src/engine/index.ts';
+import { SYSTEMS, createSimulation, missingIn } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Scenario, Simulation } from '../../src/engine/index.ts';
-import { ms } from './runs.ts';
+import { ms, runOf, switchTo, update } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const { hosts } = merging.services['shared']!;
@@ -17,19 +17,9 @@ const AROUND = [
 
 const act = (at: number, client: string, key: string, name: string, text: string): Intervention => {
   const fields = key === 'list' ? { item: text } : { text };
-  return {
-    kind: 'invoke',
-    at,
-    client,
-    act: { kind: 'change', key, change: { kind: 'act', name, fields } },
-  };
+  return update(at, client, key, { kind: 'act', name, fields });
 };
-const to = (at: number, mode: Mode, service = 'shared'): Intervention => ({
-  kind: 'switch',
-  at,
-  service,
-  mode,
-});
+const to = (at: number, mode: Mode, service = 'shared') => switchTo(mode, at, service);
 
 function started(
   service: string,
@@ -43,14 +33,7 @@ function started(
     clients: merging.clients.filter((one) => one.service === service && !one.workload),
     timeline: [],
   };
-  return createSimulation({
-    scenario,
-    mode,
-    settings,
-    seed,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
+  return createSimulation(runOf({ scenario, mode, settings, seed }));
 }
 
 const shown = (simulation: Simulation, key: string) =>

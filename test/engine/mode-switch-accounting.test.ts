@@ -7,32 +7,22 @@ import { describe, expect, test } from 'vitest';
 import { amountOf, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { check, ISLAND, ms, outage, partition, pay, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 3000 : 60;
 const PAYMENTS = 9;
 
-const to = (mode: Mode, at: number): Intervention => ({
-  kind: 'switch',
-  at,
-  service: 'main',
-  mode,
-});
 const mode = fc.constantFrom<Mode>('cp', 'ap', 'tunable');
 const time = fc.integer({ min: ms(1000), max: ms(8000) });
 
 /** Every fault is repaired at 9 s. */
 const faults = fc.oneof(
   fc.constant<Intervention[]>([]),
-  time.map((at): Intervention[] => [
-    { kind: 'cut', at, fibres: ISLAND },
-    { kind: 'heal', at: ms(9000), fibres: ISLAND },
-  ]),
-  fc.tuple(time, fc.constantFrom(...mumbai.hosts)).map(([at, { id: host }]): Intervention[] => [
-    { kind: 'crash', at, host },
-    { kind: 'restart', at: ms(9000), host },
-  ]),
+  time.map((at): Intervention[] => partition(ISLAND, at, ms(9000))),
+  fc
+    .tuple(time, fc.constantFrom(...mumbai.hosts))
+    .map(([at, { id: host }]): Intervention[] => outage(host, at, ms(9000))),
 );
 
 function wrongAccounts(simulation: Simulation): string[] {
@@ -54,7 +44,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
     const [seed, first, turns, times, broken] = drawn;
     const acts = [
       ...times.map((at, i) => pay(at, i % 2 === 0 ? 'ravi' : 'asha', 2 ** i)),
-      ...turns.map(([next, at]) => to(next, at)),
+      ...turns.map(([next, at]) => switchTo(next, at)),
       ...broken,
     ];
     const interventions = acts.toSorted((a, b) => a.at - b.at);
@@ -73,12 +63,12 @@ test('a write is not lost when two unapplied log entries build on it at a switch
     // Only each client's first request runs. The skipped ones are needed to reproduce the bug: they use up ids,
     // which determine the random delays.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
-    to('cp', ms(1000)),
+    switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
     pay(5_425_818, 'ravi', 16),
     pay(5_459_095, 'asha', 2),
     { kind: 'cut', at: 5_461_207, fibres: ISLAND },
-    to('tunable', 5_476_618),
+    switchTo('tunable', 5_476_618),
     { kind: 'heal', at: ms(9000), fibres: ISLAND },
   ];
   const simulation = simulated(
@@ -94,7 +84,7 @@ test('a write is not lost when a concurrent, unacknowledged write builds on it',
     pay(ms(1000), 'ravi', 1),
     pay(ms(1000), 'asha', 2),
     { kind: 'crash', at: 1_037_470, host: 'nariman-point' },
-    to('ap', 1_072_931),
+    switchTo('ap', 1_072_931),
     { kind: 'restart', at: ms(9000), host: 'nariman-point' },
   ];
   const simulation = simulated(runOf({ mode: 'cp', seed: 9626, interventions }), ms(15_000));
@@ -113,7 +103,7 @@ test('after a switch to CP, a minority’s payment is reported as lost only once
     cut,
     pay(ms(3000), 'asha', 50),
     pay(ms(3100), 'ravi', 60),
-    to('cp', ms(4000)),
+    switchTo('cp', ms(4000)),
     check(ms(7000), 'ravi'),
     heal,
   ]);
@@ -130,7 +120,7 @@ test('after a switch to AP, a conflict with a commit that the minority missed is
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
-    to('ap', ms(4000)),
+    switchTo('ap', ms(4000)),
     pay(ms(5000), 'asha', 50),
     heal,
   ]);
@@ -142,7 +132,12 @@ test('after a switch to AP, a conflict with a commit that the minority missed is
 });
 
 test('the verdict since a switch counts only conflicts between operations after it', () => {
-  const acts = [cut, pay(ms(3000), 'ravi', 60), to('ap', ms(4000)), pay(ms(5000), 'asha', 50)];
+  const acts = [
+    cut,
+    pay(ms(3000), 'ravi', 60),
+    switchTo('ap', ms(4000)),
+    pay(ms(5000), 'asha', 50),
+  ];
   const one = simulationOf('cp', acts);
   one.runUntil(ms(7000));
   // Asha's payment conflicts only with Ravi's, which came before the switch.
@@ -155,7 +150,7 @@ test('the verdict since a switch counts only conflicts between operations after 
 });
 
 test('reading a balance from before a switch is a stale read, not a thin-air read', () => {
-  const payments = [pay(ms(3000), 'ravi', 60), to('ap', ms(4000)), pay(ms(5000), 'ravi', 1)];
+  const payments = [pay(ms(3000), 'ravi', 60), switchTo('ap', ms(4000)), pay(ms(5000), 'ravi', 1)];
   const checks = [check(ms(6000), 'asha'), check(ms(6500), 'asha')];
   const simulation = simulationOf('cp', [cut, ...payments, ...checks]);
   simulation.runUntil(ms(7000));
@@ -173,9 +168,9 @@ describe('after a mode switch, the replicas reported as behind', () => {
 
   test('are the partitioned minority with its pre-switch writes, not the majority', () => {
     const waits = pay(ms(3000), 'asha', 50);
-    expect(behind(simulationOf('ap', [...paid, cut, waits, to('cp', ms(4000)), later]))).toEqual([
-      0, 1,
-    ]);
+    expect(
+      behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),
+    ).toEqual([0, 1]);
   });
 
   test.each([
@@ -186,7 +181,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
     'include only a replica that was paused under %s and missed the switches %j',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
-      const switches = turns.map((next, i) => to(next, ms(3000 + 1000 * i)));
+      const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));
       expect(behind(simulationOf(first, [...paid, pause, ...switches, later]))).toEqual([0]);
     },
   );
@@ -196,7 +191,7 @@ test('a payment with an unknown outcome at a switch may appear later without a v
   const interventions = [
     pay(ms(3900), 'asha', 50),
     { ...cut, at: ms(3901) },
-    to('ap', ms(4000)),
+    switchTo('ap', ms(4000)),
     pay(ms(5000), 'ravi', 1),
     pay(ms(5500), 'ravi', 1),
     check(ms(6000), 'asha'),

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { composeSimulation, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { composeSimulation, createSimulation } from '../../src/engine/index.ts';
 import type {
   Intervention,
   Mode,
@@ -15,18 +15,13 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
 import { groupsIn } from '../../src/worker/shared/groups.ts';
-import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+import { check, ISLAND, ms, pay, resolved, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';
+import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const SOUTH = [0, 1];
 const ALL = [0, 1, 2, 3, 4];
 
-const to = (mode: Mode, at: number): Intervention => ({
-  kind: 'switch',
-  at,
-  service: 'main',
-  mode,
-});
 const cut = (at: number): Intervention => ({ kind: 'cut', at, fibres: ISLAND });
 const heal = (at: number): Intervention => ({ kind: 'heal', at, fibres: ISLAND });
 const crash = (at: number, host: string): Intervention => ({ kind: 'crash', at, host });
@@ -34,11 +29,8 @@ const restart = (at: number, host: string): Intervention => ({ kind: 'restart', 
 
 const runWith = (mode: Mode, interventions: Intervention[], seed = 7): Run =>
   runOf({ mode, interventions, seed });
-function composedOf(run: Run, parts: FullEngineParts): Simulation {
-  const scenario = resolveScenario(run);
-  if (!scenario.ok) throw new Error('the stage does not resolve');
-  return composeSimulation(run, scenario.value, parts);
-}
+const composedOf = (run: Run, parts: FullEngineParts): Simulation =>
+  composeSimulation(run, resolved(run), parts);
 const balances = (simulation: Simulation, slots = ALL) =>
   slots.map((slot) => simulation.held(slot, 'wallet')?.data);
 const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
@@ -46,17 +38,17 @@ const same = (balance: number) => ALL.map(() => balance);
 
 describe('a mode switch while the island city is partitioned', () => {
   test('from CP to AP lets the minority serve requests from its last state', () => {
-    const simulation = createSimulation(
+    const simulation = simulated(
       runWith('cp', [
         pay(ms(1000), 'asha', 100),
         cut(ms(2000)),
         pay(ms(3000), 'asha', 50),
-        to('ap', ms(4000)),
+        switchTo('ap', ms(4000)),
         pay(ms(5000), 'asha', 50),
         heal(ms(8000)),
       ]),
+      ms(7000),
     );
-    simulation.runUntil(ms(7000));
     expect(outcomes(simulation)).toEqual(['ok', 'failed', 'ok']);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
     simulation.runUntil(ms(12_000));
@@ -71,14 +63,13 @@ describe('a mode switch while the island city is partitioned', () => {
     pay(ms(1000), 'asha', 100),
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
-    to('cp', ms(4000)),
+    switchTo('cp', ms(4000)),
     pay(ms(6000), 'asha', 10),
     check(ms(6000), 'ravi'),
   ];
 
   test('from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
-    const simulation = createSimulation(runWith('ap', [...acts, heal(ms(8000))]));
-    simulation.runUntil(ms(7000));
+    const simulation = simulated(runWith('ap', [...acts, heal(ms(8000))]), ms(7000));
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
     expect(simulation.history.at(-1)!.seen?.data).toBe(500);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
@@ -95,45 +86,45 @@ describe('a mode switch while the island city is partitioned', () => {
 
   test('to CP with no majority on any side fails all requests until a majority is reconnected', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
-    const simulation = createSimulation(
+    const simulation = simulated(
       runWith('ap', [
         cut(ms(1000)),
         { kind: 'cut', at: ms(1001), fibres: navi },
-        to('cp', ms(2000)),
+        switchTo('cp', ms(2000)),
         pay(ms(4000), 'asha', 10),
         pay(ms(4000), 'ravi', 10),
         heal(ms(6000)),
         pay(ms(8000), 'ravi', 10),
       ]),
+      ms(10_000),
     );
-    simulation.runUntil(ms(10_000));
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'ok']);
     expect(simulation.history[0]!.reply?.gathered).toEqual({ have: 2, of: 5, need: 3 });
   });
 });
 
 describe('a replica that misses a mode switch', () => {
-  test.each([
-    ['cp', 'ap'],
-    ['ap', 'cp'],
-  ] as const)('by being down switches from %s to %s on restart', (before, after) => {
-    const simulation = createSimulation(
-      runWith(before, [
-        pay(ms(1000), 'asha', 100),
-        crash(ms(2000), 'nariman-point'),
-        to(after, ms(3000)),
-        restart(ms(5000), 'nariman-point'),
-        pay(ms(7000), 'asha', 50),
-      ]),
-    );
-    simulation.runUntil(ms(4000));
-    expect(simulation.facts(0)).toBeUndefined();
-    simulation.runUntil(ms(5000));
-    expect(simulation.held(0, 'wallet')?.data).toBe(500);
-    simulation.runUntil(ms(9000));
-    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
-    expect(balances(simulation)).toEqual(same(450));
-  });
+  test.each(bothWays('cp', 'ap'))(
+    'by being down switches from %s to %s on restart',
+    (before, after) => {
+      const simulation = simulated(
+        runWith(before, [
+          pay(ms(1000), 'asha', 100),
+          crash(ms(2000), 'nariman-point'),
+          switchTo(after, ms(3000)),
+          restart(ms(5000), 'nariman-point'),
+          pay(ms(7000), 'asha', 50),
+        ]),
+        ms(4000),
+      );
+      expect(simulation.facts(0)).toBeUndefined();
+      simulation.runUntil(ms(5000));
+      expect(simulation.held(0, 'wallet')?.data).toBe(500);
+      simulation.runUntil(ms(9000));
+      expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+      expect(balances(simulation)).toEqual(same(450));
+    },
+  );
 
   test('twice does not overwrite newer payments with an old one that only it holds', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
@@ -147,9 +138,9 @@ describe('a replica that misses a mode switch', () => {
         pay(ms(1000), 'asha', 100),
         ...alone,
         cut(ms(1001)),
-        to('cp', ms(2000)),
+        switchTo('cp', ms(2000)),
         pay(ms(4000), 'ravi', 30),
-        to('ap', ms(5000)),
+        switchTo('ap', ms(5000)),
         heal(ms(6000)),
       ]),
       ms(12_000),
@@ -162,7 +153,7 @@ describe('a replica that misses a mode switch', () => {
     const simulation = createSimulation(
       runWith('cp', [
         { kind: 'pause', at: ms(1000), host: 'worli' },
-        to('ap', ms(2000)),
+        switchTo('ap', ms(2000)),
         { kind: 'resume', at: ms(4000), host: 'worli' },
       ]),
     );
@@ -176,7 +167,7 @@ describe('a replica that misses a mode switch', () => {
 
 test('a mode switch fails an in-flight read and leaves an in-flight payment’s outcome unknown', () => {
   const simulation = simulated(
-    runWith('cp', [check(ms(1000), 'ravi'), pay(ms(1000), 'asha', 100), to('ap', ms(1002))]),
+    runWith('cp', [check(ms(1000), 'ravi'), pay(ms(1000), 'asha', 100), switchTo('ap', ms(1002))]),
     ms(3000),
   );
   expect(simulation.history.map(({ outcome, why }) => [outcome, why])).toEqual([
@@ -185,10 +176,7 @@ test('a mode switch fails an in-flight read and leaves an in-flight payment’s 
   ]);
 });
 
-test.each([
-  ['cp', 'ap'],
-  ['ap', 'cp'],
-] as const)(
+test.each(bothWays('cp', 'ap'))(
   'messages sent just before a switch, at the same instant, are dropped: %s to %s',
   (first, next) => {
     const at = ms(3000);
@@ -202,7 +190,11 @@ test.each([
       },
     };
     // A resumed host immediately sends the messages for its overdue timers.
-    const run = runWith(first, [...all('pause', ms(1000)), ...all('resume', at), to(next, at)]);
+    const run = runWith(first, [
+      ...all('pause', ms(1000)),
+      ...all('resume', at),
+      switchTo(next, at),
+    ]);
     createSimulation(run, { observers: () => [watcher] }).runUntil(ms(5000));
     expect(kinds.before.size).toBeGreaterThan(0);
     expect(kinds.since.size).toBeGreaterThan(0);
@@ -214,10 +206,10 @@ test('switching between AP and tunable changes only the quorum sizes', () => {
   const simulation = simulated(
     runWith('ap', [
       pay(ms(1000), 'asha', 100),
-      to('tunable', ms(1001)),
+      switchTo('tunable', ms(1001)),
       cut(ms(2000)),
       pay(ms(3000), 'asha', 50),
-      to('ap', ms(4000)),
+      switchTo('ap', ms(4000)),
       pay(ms(5000), 'asha', 50),
     ]),
     ms(6000),
@@ -230,7 +222,7 @@ describe('custom quorums that a minority cannot meet, after a switch to AP', () 
   const acts = [
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
-    to('ap', ms(4000)),
+    switchTo('ap', ms(4000)),
     pay(ms(5000), 'asha', 50),
     check(ms(6000), 'asha'),
   ];
@@ -257,8 +249,8 @@ test('a replica paused through two mode switches converges after it resumes', ()
     runWith('tunable', [
       pay(ms(1000), 'asha', 100),
       { kind: 'pause', at: ms(2000), host: 'vashi' },
-      to('cp', ms(3000)),
-      to('tunable', ms(5000)),
+      switchTo('cp', ms(3000)),
+      switchTo('tunable', ms(5000)),
       { kind: 'resume', at: ms(6000), host: 'vashi' },
     ]),
     ms(12_000),
@@ -268,14 +260,16 @@ test('a replica paused through two mode switches converges after it resumes', ()
 });
 
 test('switching to the current mode is rejected live, and is a no-op in a scripted run', () => {
-  const simulation = createSimulation(runWith('cp', []));
-  simulation.runUntil(ms(1000));
-  expect(simulation.intervene(to('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
-  expect(simulation.intervene(to('ap', ms(1001)))).toBeNull();
+  const simulation = simulated(runWith('cp', []), ms(1000));
+  expect(simulation.intervene(switchTo('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
+  expect(simulation.intervene(switchTo('ap', ms(1001)))).toBeNull();
   simulation.runUntil(ms(2000));
   expect(simulation.mode('main')).toBe('ap');
-  expect(simulation.intervene(to('ap', ms(2001)))).toEqual({ kind: 'changes-nothing' });
-  const twice = simulated(runWith('cp', [to('cp', ms(1000)), pay(ms(2000), 'asha', 1)]), ms(3000));
+  expect(simulation.intervene(switchTo('ap', ms(2001)))).toEqual({ kind: 'changes-nothing' });
+  const twice = simulated(
+    runWith('cp', [switchTo('cp', ms(1000)), pay(ms(2000), 'asha', 1)]),
+    ms(3000),
+  );
   expect(outcomes(twice)).toEqual(['ok']);
   expect((twice.replicas[0]!.state as RaftState).term).toBeGreaterThan(0);
 });
@@ -305,7 +299,11 @@ describe('a mode switch at an arbitrary time', () => {
         pay(ms(time), 'asha', 10),
         pay(ms(time) + 500, 'ravi', 20),
       ]);
-      const acts = [...faults, ...payments, ...switches.map(([next, time]) => to(next, time))];
+      const acts = [
+        ...faults,
+        ...payments,
+        ...switches.map(([next, time]) => switchTo(next, time)),
+      ];
       const interventions = acts.toSorted((a, b) => a.at - b.at);
       const run = runOf({ mode, seed, interventions });
       const straight = simulated(run, ms(8000));
@@ -343,7 +341,7 @@ describe('a mode switch at an arbitrary time', () => {
       const at = ms(2000) + seed * 7919;
       const payments: Intervention[] = [];
       for (let time = ms(1000); time < at; time += ms(130)) payments.push(pay(time, 'asha', 1));
-      const last = to(mode === 'cp' ? 'ap' : 'cp', at);
+      const last = switchTo(mode === 'cp' ? 'ap' : 'cp', at);
       const run = runOf({ mode, seed, interventions: [...payments, last] });
       const { paid, pending, left } = paidOff(run, parts);
       const [spent, ...others] = left;
@@ -388,7 +386,7 @@ describe('a mode switch at an arbitrary time', () => {
     // must avoid.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
-    const acts = [payment, crash(gone, 'nariman-point'), to('ap', gone)];
+    const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];
     const simulation = composedOf(runWith('cp', acts, seed), parts);
     simulation.runUntil(ms(6000));
     return new Set(balances(simulation, ALL.slice(1)));

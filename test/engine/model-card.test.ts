@@ -1,11 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  createSimulation,
-  mumbai,
-  scenarioModelCard,
-  plainRaft,
-  resolveScenario,
-} from '../../src/engine/index.ts';
+import { createSimulation, mumbai, scenarioModelCard, plainRaft } from '../../src/engine/index.ts';
 import type {
   Flight,
   Intervention,
@@ -15,12 +9,9 @@ import type {
   Scenario,
 } from '../../src/engine/index.ts';
 import { runOf } from '../engine/runs.ts';
+import { resolved } from './runs.ts';
 
-function scenarioOf(run: Partial<Run>): Scenario {
-  const resolved = resolveScenario(runOf(run));
-  if (!resolved.ok) throw new Error(resolved.problem.path);
-  return resolved.value;
-}
+const scenarioOf = (run: Partial<Run>): Scenario => resolved(runOf(run));
 
 function crossings(scenario: string): number[] {
   const taken: number[] = [];

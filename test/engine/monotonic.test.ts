@@ -4,15 +4,14 @@
  */
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type {
   ClientSettings,
   Intervention,
   Scenario,
   ServiceSettings,
 } from '../../src/engine/scenario/types.ts';
-import { check, ms, pay } from './runs.ts';
+import { blockage, check, ms, pay, runOf, simulated } from './runs.ts';
+import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 
 const PLACES = ['kochi', 'pune', 'surat'];
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed + 1);
@@ -22,46 +21,36 @@ const scenarioWith = (
   settings: Partial<ServiceSettings>,
   clients: ClientSettings[],
   timeline: Intervention[],
-): Scenario => ({
-  version: 1,
-  name: 'monotonic',
-  duration: ms(15_000),
-  detectionDelay: ms(200),
-  sites: PLACES.map((id, index) => ({ id, lon: 72 + index, lat: 18 })),
-  fibres: [
-    { id: 'kp', a: 'kochi', b: 'pune', latency: { kind: 'constant', micros: ms(20) } },
-    { id: 'ks', a: 'kochi', b: 'surat', latency: { kind: 'constant', micros: ms(20) } },
-    { id: 'ps', a: 'pune', b: 'surat', latency: { kind: 'constant', micros: ms(8) } },
-  ],
-  hosts: PLACES.map((id) => ({ id, site: id })),
-  services: {
-    main: {
-      mode: 'tunable',
-      hosts: PLACES,
-      initial: { wallet: 1_000_000 },
-      ...settings,
-      // Only read repair spreads missed writes, and reads time out quickly.
-      dynamo: { hintedHandoff: false, antiEntropyInterval: 0, readTimeout: ms(90) },
+): Scenario =>
+  scenarioFrom({
+    name: 'monotonic',
+    duration: ms(15_000),
+    sites: PLACES.map((id, index) => ({ id, lon: 72 + index, lat: 18 })),
+    fibres: [
+      { id: 'kp', a: 'kochi', b: 'pune', latency: constant(ms(20)) },
+      { id: 'ks', a: 'kochi', b: 'surat', latency: constant(ms(20)) },
+      { id: 'ps', a: 'pune', b: 'surat', latency: constant(ms(8)) },
+    ],
+    services: {
+      main: {
+        mode: 'tunable',
+        hosts: PLACES,
+        initial: { wallet: 1_000_000 },
+        ...settings,
+        // Only read repair spreads missed writes, and reads time out quickly.
+        dynamo: { hintedHandoff: false, antiEntropyInterval: 0, readTimeout: ms(90) },
+      },
     },
-  },
-  clients,
-  cuts: [],
-  timeline,
-});
+    clients,
+    timeline,
+  });
 
 /**
  * Counts the successful reads that returned an older version than an earlier completed read, and all successful
  * reads.
  */
 function backwards(scenario: Scenario, seed: number): { back: number; all: number } {
-  const simulation = createSimulation({
-    scenario,
-    settings: [],
-    seed,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
-  simulation.runUntil(scenario.duration);
+  const simulation = simulated(runOf({ scenario, seed }));
   const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
   const back = reads.filter(({ invokedIndex, seen }) =>
     reads.some((other) => other.finishedIndex < invokedIndex && other.seen!.id > seen!.id),
@@ -69,27 +58,12 @@ function backwards(scenario: Scenario, seed: number): { back: number; all: numbe
   return { back: back.length, all: reads.length };
 }
 
-const client = (id: string, site: string): ClientSettings => ({
-  id,
-  site,
-  service: 'main',
-  host: site,
-  access: { kind: 'constant', micros: ms(1) },
-  deadline: ms(149),
-});
+const client = (id: string, site: string): ClientSettings =>
+  clientAt(site, { id, deadline: ms(149) });
 
 const busy = (id: string, site: string, readShare: number): ClientSettings => ({
   ...client(id, site),
-  workload: {
-    kind: 'open-loop',
-    gapMin: ms(150),
-    gapMax: ms(250),
-    start: ms(500),
-    keys: ['wallet'],
-    readShare,
-    payMin: 1,
-    payMax: 1,
-  },
+  workload: openLoop(ms(150), ms(250), { start: ms(500), readShare }),
 });
 const CROWD = [
   busy('writer', 'kochi', 0),
@@ -106,10 +80,7 @@ const randomBlocks = (seed: number): Intervention[] =>
     const pairs = DIRECTED_PAIRS.filter((_, way) => hashIntegers([seed, step, way]) % 3 === 0);
     const at = ms(1000 + 50 * step);
     if (pairs.length === 0) return [];
-    return [
-      { kind: 'block', at, pairs },
-      { kind: 'unblock', at: at + ms(50) - 1, pairs },
-    ];
+    return blockage(pairs, at, at + ms(50) - 1);
   }).flat();
 
 test('read repair keeps quorum reads monotonic under random message loss', () => {

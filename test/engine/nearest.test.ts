@@ -6,13 +6,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type {
   Intervention,
   ConsistencyLevelName,
   Scenario,
 } from '../../src/engine/scenario/types.ts';
-import { check, ms, SECOND } from './runs.ts';
+import { check, ms, runOf, SECOND } from './runs.ts';
+import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
 /** Latency beyond the round trips between cities: the client's round trip, and a tolerance for hops within a city. */
 const PHONE = ms(2);
@@ -41,17 +41,15 @@ function scenarioOf(country: Country, level: ConsistencyLevelName): Scenario {
   const hosts = cities.flatMap((site) =>
     Array.from({ length: country.copies }, (_, copy) => ({ id: `${site}-${copy}`, site })),
   );
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'nearest',
     duration: 20 * SECOND,
-    detectionDelay: ms(200),
     sites: cities.map((id, city) => ({ id, lon: 70 + city, lat: 20, region: id })),
     fibres: pairsOf(country).map(([a, b], index) => ({
       id: fibreOf(a, b),
       a: cities[a]!,
       b: cities[b]!,
-      latency: { kind: 'constant', micros: ms(country.ways[index]!) },
+      latency: constant(ms(country.ways[index]!)),
     })),
     hosts,
     services: {
@@ -64,17 +62,10 @@ function scenarioOf(country: Country, level: ConsistencyLevelName): Scenario {
         dynamo: { perRegion: country.copies },
       },
     },
-    clients: cities.map((site) => ({
-      id: `of-${site}`,
-      site,
-      service: 'main',
-      host: `${site}-0`,
-      access: { kind: 'constant', micros: PHONE / 2 },
-      deadline: SECOND,
-    })),
-    cuts: [],
-    timeline: [],
-  };
+    clients: cities.map((site) =>
+      clientAt(site, { id: `of-${site}`, host: `${site}-0`, access: constant(PHONE / 2) }),
+    ),
+  });
 }
 
 /** Returns the simulated read latency from each city in µs, or null where the read fails. */
@@ -84,13 +75,9 @@ function measured(
   cut: readonly string[],
 ): (number | null)[] {
   const timeline: Intervention[] = cut.length > 0 ? [{ kind: 'cut', at: 1, fibres: [...cut] }] : [];
-  const simulation = createSimulation({
-    scenario: { ...scenarioOf(country, level), timeline },
-    settings: [],
-    seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
+  const simulation = createSimulation(
+    runOf({ scenario: { ...scenarioOf(country, level), timeline }, seed: 1 }),
+  );
   simulation.scenario.clients.forEach(({ id }) => simulation.intervene(check(8 * SECOND, id)));
   simulation.runUntil(10 * SECOND);
   return simulation.history.map(({ outcome, finishedAt, invokedAt }) =>
@@ -178,13 +165,9 @@ const NEXT = 2 * ms(30) + PHONE;
 
 /** Returns the latencies in µs of reads from the first city, started at the given times. */
 function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
-  const simulation = createSimulation({
-    scenario,
-    settings: [],
-    seed: 1,
-    interventions: at.map((moment) => check(moment, 'of-city-0')),
-    engineRevision: ENGINE_REVISION,
-  });
+  const simulation = createSimulation(
+    runOf({ scenario, seed: 1, interventions: at.map((moment) => check(moment, 'of-city-0')) }),
+  );
   simulation.runUntil(scenario.duration);
   return simulation.history.map(({ finishedAt, invokedAt }) => finishedAt - invokedAt);
 }
@@ -219,13 +202,9 @@ test('when one owner is down, a sloppy read asks the other owner before a nearer
     'ONE',
   );
   const main = { ...services['main']!, quorum: 'sloppy', dynamo: { n: 2 } } as const;
-  const simulation = createSimulation({
-    scenario: { ...rest, services: { main } },
-    settings: [],
-    seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
+  const simulation = createSimulation(
+    runOf({ scenario: { ...rest, services: { main } }, seed: 1 }),
+  );
   const owners = simulation.keepers('main', 'wallet');
   simulation.intervene({ kind: 'crash', at: SECOND, host: owners[0]! });
   simulation.scenario.clients.forEach(({ id }) => simulation.intervene(check(3 * SECOND, id)));
@@ -245,13 +224,12 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
   );
   const jitter = { kind: 'uniform', min: ms(15), max: ms(25) } as const;
   for (const seed of [1, 2, 3]) {
-    const simulation = createSimulation({
-      scenario: { ...rest, fibres: fibres.map((fibre) => ({ ...fibre, latency: jitter })) },
-      settings: [],
-      seed,
-      interventions: [],
-      engineRevision: ENGINE_REVISION,
-    });
+    const simulation = createSimulation(
+      runOf({
+        scenario: { ...rest, fibres: fibres.map((fibre) => ({ ...fibre, latency: jitter })) },
+        seed,
+      }),
+    );
     const orders = new Set<unknown>();
     for (let at = 0; at <= 20 * SECOND; at += SECOND / 10) {
       simulation.runUntil(at);

@@ -4,36 +4,26 @@ import type { Flight, Run, Scenario } from '../../src/engine/index.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { bytes } from '../../src/engine/protocol/raft/wire.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
-
-const constant = (micros: number): { kind: 'constant'; micros: number } => ({
-  kind: 'constant',
-  micros,
-});
+import { simulated, valueOf } from './runs.ts';
+import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
 function row(parts: Partial<Scenario> = {}): Scenario {
   const names = ['a', 'b', 'c'];
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'row',
     duration: 2_000_000,
-    detectionDelay: 200_000,
     sites: names.map((id, i) => ({ id, lon: i, lat: 0 })),
     fibres: [
       { id: 'left', a: 'a', b: 'b', latency: constant(10_000) },
       { id: 'right', a: 'b', b: 'c', latency: constant(30_000) },
     ],
-    hosts: names.map((id) => ({ id, site: id })),
     services: { main: { mode: 'cp', hosts: names, initial: {} } },
-    clients: [],
-    cuts: [],
-    timeline: [],
     ...parts,
-  };
+  });
 }
 
 function delivered(scenario: Scenario): Flight[] {
-  const parsed = parseScenario(scenario);
-  if (!parsed.ok) throw new Error(`${parsed.problem.kind} at ${parsed.problem.path}`);
+  valueOf(parseScenario(scenario));
   const flights: Flight[] = [];
   const watcher = {
     clone: () => watcher,
@@ -125,8 +115,7 @@ test('a replica’s configured initial log and term survive a crash', () => {
   const scenario = row({ timeline: [{ kind: 'crash', at: 1_000, host: 'b' }] });
   scenario.services['main']!.raft = { start: { b: { log: [1, 1, 3], term: 5 } } };
   const run: Run = { scenario, settings: [], seed: 1, interventions: [], engineRevision: 1 };
-  const simulation = createSimulation(run);
-  simulation.runUntil(500);
+  const simulation = simulated(run, 500);
   expect(simulation.facts(1)).toMatchObject({ term: 5, lastLogIndex: 3 });
   expect(simulation.intervene({ kind: 'restart', at: 2_000, host: 'b' })?.kind).toBe(
     'changes-nothing',
@@ -164,16 +153,7 @@ test('a link’s bandwidth adds a delay proportional to message size', () => {
 
 test('a link can duplicate messages between replicas, each with its own delay', () => {
   const scenario = row({
-    clients: [
-      {
-        id: 'phone',
-        site: 'a',
-        service: 'main',
-        host: 'c',
-        access: constant(1000),
-        deadline: 900_000,
-      },
-    ],
+    clients: [clientAt('a', { id: 'phone', host: 'c', deadline: 900_000 })],
     services: { main: { mode: 'tunable', hosts: ['a', 'b', 'c'], initial: { wallet: 1 } } },
     timeline: [
       { kind: 'invoke', at: 1_000_000, client: 'phone', act: { kind: 'check', key: 'wallet' } },

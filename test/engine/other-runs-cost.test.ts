@@ -2,10 +2,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { evaluate, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Readings } from '../../src/engine/reading/types.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
-import { SECOND } from './runs.ts';
+import { SECOND, simulated } from './runs.ts';
 
 test('each other run is simulated once, however many readings refer to it', () => {
   const readings: Readings = {
@@ -14,8 +13,7 @@ test('each other run is simulated once, however many readings refer to it', () =
     median: { measure: 'latency', percentile: 50, mode: 'ap', unit: 'ms' },
     waiting: { measure: 'latency', percentile: 50, strategy: 'wait', unit: 'ms' },
   };
-  const simulation = createSimulation(runOf(TRAINS, {}, 1));
-  simulation.runUntil(3 * SECOND);
+  const simulation = simulated(runOf(TRAINS, {}, 1), 3 * SECOND);
   const separately = Object.values(readings).map((one) => evaluate(one, simulation).value);
   const runUntil = vi.spyOn(Object.getPrototypeOf(simulation), 'runUntil');
   onTestFinished(() => runUntil.mockRestore());

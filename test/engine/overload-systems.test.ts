@@ -7,7 +7,7 @@ import { minute } from '../../src/engine/systems/big-billion-days/scenario.ts';
 import { IRCTC } from '../../src/engine/systems/irctc/index.ts';
 import { KeyedRandom } from '../../src/engine/kernel/random.ts';
 import type { SystemRecord } from '../../src/engine/systems/system.ts';
-import { ms, runOf } from './runs.ts';
+import { ms, outage, partition, runOf } from './runs.ts';
 
 const isProof = Boolean(process.env['PROVE']);
 
@@ -49,15 +49,7 @@ describe('irctc', () => {
       const end = at + ms(1 + below('length', 3000));
       const host = `delhi-${1 + below('host', 3)}`;
       const fibres = [IRCTC.scenario.fibres[below('cable', 7)]!.id];
-      return i % 2 === 0
-        ? [
-            { kind: 'crash', at, host },
-            { kind: 'restart', at: end, host },
-          ]
-        : [
-            { kind: 'cut', at, fibres },
-            { kind: 'heal', at: end, fibres },
-          ];
+      return i % 2 === 0 ? outage(host, at, end) : partition(fibres, at, end);
     });
   }
 

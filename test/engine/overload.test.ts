@@ -3,13 +3,12 @@
  * which offers the busiest host twice its capacity.
  */
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer } from '../../src/engine/kernel/ports.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { SimulationOptions } from '../../src/engine/scenario/compose.ts';
 import { builtIn } from '../../src/engine/scenario/library/index.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 
 const BOUND = 32;
@@ -24,14 +23,12 @@ const surge: Scenario = {
 };
 
 function run(mode: Mode, serviceMicros: number, scenario = surge): Run {
-  return {
+  return runOf({
     scenario,
     mode,
     settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }],
     seed: 5,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
+  });
 }
 
 class Load implements Observer {
@@ -146,8 +143,7 @@ describe('a service time of zero', () => {
 });
 
 test('a clone taken while queues are long ends with the same hash as the original', () => {
-  const simulation = createSimulation(run('ap', 4000));
-  simulation.runUntil(12 * SECOND + 345_678);
+  const simulation = simulated(run('ap', 4000), 12 * SECOND + 345_678);
   expect(Math.max(...simulation.queues)).toBeGreaterThan(BOUND / 2);
   const clone = simulation.clone();
   simulation.runUntil(16 * SECOND);

@@ -1,15 +1,11 @@
 /** An overwritten write counts as lost only if the overwriting side could not have seen it. */
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { runOf, SECOND, update } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-const announces = (at: number, client: string, amount: number): Intervention => ({
-  kind: 'invoke',
-  at: at * SECOND,
-  client,
-  act: { kind: 'change', key: 'platform', change: { kind: 'set', amount } },
-});
+const announces = (at: number, client: string, amount: number): Intervention =>
+  update(at * SECOND, client, 'platform', { kind: 'set', amount });
 const CUT: Intervention = { kind: 'cut', at: 2_500_000, fibres: ['dadar-andheri'] };
 const heal = (at: number): Intervention => ({ ...CUT, kind: 'heal', at: at * SECOND });
 const NORTH = announces(3, 'station-master', 5);
@@ -23,14 +19,9 @@ test.each([
 ])(
   'counts a lost write only across a partition: a write overwritten nine seconds later %s',
   (_, interventions, lost) => {
-    const simulation = createSimulation({
-      scenario: 'trains',
-      mode: 'ap',
-      settings: [],
-      seed: 1,
-      interventions,
-      engineRevision: 1,
-    });
+    const simulation = createSimulation(
+      runOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions }),
+    );
     simulation.runUntil(25 * SECOND);
     const { lostWrites } = simulation.measures();
     expect(lostWrites.filter(({ key }) => key === 'platform').map(({ data }) => data)).toEqual(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { runOf, SECOND } from './runs.ts';
+import { runOf, SECOND, simulated } from './runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
@@ -19,8 +19,7 @@ test('measures over all keys of the only service equal the measures of the whole
 test('per-key measures show divergence only for the keys that are being written', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
-  const simulation = createSimulation(runOf({ scenario: { ...scenario, timeline } }));
-  simulation.runUntil(12 * SECOND);
+  const simulation = simulated(runOf({ scenario: { ...scenario, timeline } }), 12 * SECOND);
   const of = (service: string, key: string) =>
     simulation.measures({ service, has: (one) => one === key });
   expect(simulation.measures().agree).toBe(false);

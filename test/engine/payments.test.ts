@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
-import { ENGINE_REVISION, createSimulation, parseScenario } from '../../src/engine/index.ts';
+import { runOf, SECOND, simulated, update } from './runs.ts';
+import { parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
 import { moneyIn, openIn } from '../../src/engine/scenario/money.ts';
@@ -10,16 +10,11 @@ import { upi } from '../../src/engine/systems/upi/scenario.ts';
 const PAID_AT = 3 * SECOND;
 const LINE = 'bank-bengaluru-line';
 
-const pays: Intervention = {
-  kind: 'invoke',
-  at: PAID_AT,
-  client: 'meera',
-  act: {
-    kind: 'change',
-    key: 'bank-mumbai:meera',
-    change: { kind: 'act', name: 'pay-to', fields: { to: 'bank-bengaluru:divya', amount: 300 } },
-  },
-};
+const pays: Intervention = update(PAID_AT, 'meera', 'bank-mumbai:meera', {
+  kind: 'act',
+  name: 'pay-to',
+  fields: { to: 'bank-bengaluru:divya', amount: 300 },
+});
 
 function played(
   until: number,
@@ -28,10 +23,7 @@ function played(
   settings: Setting[] = [],
 ): Simulation {
   const all = [pays, ...interventions];
-  const run = { scenario, settings, seed: 5, interventions: all, engineRevision: ENGINE_REVISION };
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
-  return simulation;
+  return simulated(runOf({ scenario, settings, seed: 5, interventions: all }), until);
 }
 
 const balance = (simulation: Simulation, key: string): number | null | undefined => {
@@ -156,13 +148,7 @@ test('two-phase commit aborts if a bank is unreachable', () => {
 });
 
 test('a link preserves a payment’s payee', () => {
-  const run = {
-    scenario: upi,
-    settings: [],
-    seed: 5,
-    interventions: [pays],
-    engineRevision: ENGINE_REVISION,
-  };
+  const run = runOf({ scenario: upi, seed: 5, interventions: [pays] });
   const none = { prefixHash: null, firstContradiction: null, language: null };
   const link = encodeLink({ run, playhead: PAID_AT, ...none });
   const read = decodeLink(link.ok ? link.value : '');

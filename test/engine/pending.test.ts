@@ -1,9 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { blockage, check, outage, partition, runOf, SECOND, update } from './runs.ts';
 import {
   CHECKS,
-  ENGINE_REVISION,
   oneWayCutBlock,
   createSimulation,
   parseScenario,
@@ -26,16 +25,12 @@ const ADDRESS = {
 };
 type Friend = keyof typeof ADDRESS;
 
-const pay = (at: number, client: Friend = 'meera', to: Friend = 'divya'): Intervention => ({
-  kind: 'invoke',
-  at: s(at),
-  client,
-  act: {
-    kind: 'change',
-    key: ADDRESS[client],
-    change: { kind: 'act', name: 'pay-to', fields: { to: ADDRESS[to], amount: 300 } },
-  },
-});
+const pay = (at: number, client: Friend = 'meera', to: Friend = 'divya'): Intervention =>
+  update(s(at), client, ADDRESS[client], {
+    kind: 'act',
+    name: 'pay-to',
+    fields: { to: ADDRESS[to], amount: 300 },
+  });
 const cut = (at: number, fibres = LINE): Intervention => ({ kind: 'cut', at: s(at), fibres });
 const heal = (at: number, fibres = LINE): Intervention => ({ kind: 'heal', at: s(at), fibres });
 
@@ -45,14 +40,14 @@ const within = (path: string, values: object): Setting[] =>
     value,
   }));
 
-const runOf = (
+const runWith = (
   interventions: Intervention[],
   settings: Setting[] = [],
   scenario: Scenario = upi,
-): Run => ({ scenario, settings, seed: 5, interventions, engineRevision: ENGINE_REVISION });
+): Run => runOf({ scenario, settings, seed: 5, interventions });
 
-const begun = (...run: Parameters<typeof runOf>): Simulation =>
-  createSimulation(runOf(...run), { measured: false, notes: true });
+const begun = (...run: Parameters<typeof runWith>): Simulation =>
+  createSimulation(runWith(...run), { measured: false, notes: true });
 
 function at(simulation: Simulation, seconds: number) {
   simulation.runUntil(s(seconds));
@@ -107,12 +102,7 @@ describe('a client with a pending payment', () => {
   });
 
   test('learns the outcome from a manual status check if automatic checks are off', () => {
-    const status: Intervention = {
-      kind: 'invoke',
-      at: s(50),
-      client: 'meera',
-      act: { kind: 'check', key: ADDRESS.meera },
-    };
+    const status: Intervention = check(s(50), 'meera', ADDRESS.meera);
     const run = begun([cut(2), pay(3), heal(20), status], [], withoutChecks);
     expect(at(run, 49).tally.pending).toBe(1);
     expect(at(run, 51).tally.pending).toBe(0);
@@ -201,18 +191,9 @@ const trouble = fc
     const fibres = [upi.fibres[which % upi.fibres.length]!.id];
     const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
     return [
-      [
-        { kind: 'crash', at: from, host },
-        { kind: 'restart', at: from + s(2), host },
-      ],
-      [
-        { kind: 'cut', at: from, fibres },
-        { kind: 'heal', at: to, fibres },
-      ],
-      [
-        { kind: 'block', at: from, pairs },
-        { kind: 'unblock', at: to, pairs },
-      ],
+      outage(host, from, from + s(2)),
+      partition(fibres, from, to),
+      blockage(pairs, from, to),
     ][kind] as Intervention[];
   });
 
@@ -282,13 +263,13 @@ test('validation rejects a rate limit for an unknown bank, and a capacity limit 
     return resolved.ok ? null : resolved.problem.path;
   };
   const misspelt = within('switch.raft.limits', { 'bank-bengalru': 1 });
-  expect(problemOf(runOf([], misspelt))).toBe('services.switch.raft.limits.bank-bengalru');
-  const slow = runOf([], within('cards.raft', { capacity: 1 }));
+  expect(problemOf(runWith([], misspelt))).toBe('services.switch.raft.limits.bank-bengalru');
+  const slow = runWith([], within('cards.raft', { capacity: 1 }));
   expect(problemOf({ ...slow, scenario: 'paytm' })).toBe('services.cards.raft.capacity');
 });
 
 test('a workload’s payees can be given by address prefix, and a prefix that matches none is rejected', () => {
-  const resolved = resolveScenario(runOf([], [], upiEvening));
+  const resolved = resolveScenario(runWith([], [], upiEvening));
   const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];
   expect([payees.length, payees[0], payees.at(-1)]).toEqual([
     160,

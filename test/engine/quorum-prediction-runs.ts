@@ -1,13 +1,12 @@
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type {
-  ClientSettings,
   ConsistencyLevelName,
   NamedCut,
   Scenario,
   Site,
 } from '../../src/engine/scenario/types.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
+import { check, pay, runOf, simulated } from './runs.ts';
+import { clientAt } from './scenarios.ts';
 
 const MS = 1000;
 /** By this time every replica has missed enough heartbeats to suspect the other side. */
@@ -42,17 +41,8 @@ export function allSettings(n: number): Setting[] {
 }
 
 /** Returns a client at `host`. Each host gets one, so that every coordinator is tested. */
-function phoneAt(host: string): ClientSettings {
-  return {
-    id: `at-${host}`,
-    site: host,
-    service: 'main',
-    host,
-    access: { kind: 'constant', micros: MS },
-    deadline: 300 * MS,
-    key: 'wallet',
-  };
-}
+const phoneAt = (host: string) =>
+  clientAt(host, { id: `at-${host}`, deadline: 300 * MS, key: 'wallet' });
 
 function topologyOf(name: string, sites: Site[], n: number): Scenario {
   const here = new Set(sites.map(({ id }) => id));
@@ -108,31 +98,20 @@ export interface HostOutcomes {
 }
 
 export function outcomesUnderCut(topology: Scenario, cut: NamedCut): Map<string, HostOutcomes> {
-  const ask = (at: number, act: 'check' | 'pay') =>
-    topology.clients.map(({ id }) => ({
-      kind: 'invoke' as const,
-      at,
-      client: id,
-      act:
-        act === 'check'
-          ? { kind: act, key: 'wallet' }
-          : { kind: 'change' as const, key: 'wallet', change: { kind: act, amount: 1 } },
-    }));
-  const simulation = createSimulation(
-    {
+  const clients = topology.clients.map(({ id }) => id);
+  const simulation = simulated(
+    runOf({
       scenario: topology,
-      settings: [],
       seed: 1,
       interventions: [
         { kind: 'cut', at: 1, fibres: cut.fibres },
-        ...ask(NOTICED, 'check'),
-        ...ask(PAYING, 'pay'),
+        ...clients.map((id) => check(NOTICED, id)),
+        ...clients.map((id) => pay(PAYING, id, 1)),
       ],
-      engineRevision: ENGINE_REVISION,
-    },
+    }),
+    END,
     { measured: false },
   );
-  simulation.runUntil(END);
   const outcomes = new Map<string, HostOutcomes>();
   for (const [client, { host }] of topology.clients.entries()) {
     const of = (f: 'read' | 'update'): string => {

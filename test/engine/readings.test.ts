@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
-import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
+import { pay, SECOND, simulated } from './runs.ts';
 import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
 import { evaluate, simulationFor } from '../../src/engine/reading/evaluate.ts';
 import type { Filter, Reading } from '../../src/engine/reading/types.ts';
@@ -14,9 +13,7 @@ import { UPI } from '../../src/engine/systems/upi/index.ts';
 type Test = (one: OperationRecord) => boolean;
 
 function at(seconds: number, run: Run): Simulation {
-  const simulation = createSimulation(run, { chronicle: false });
-  simulation.runUntil(seconds * SECOND);
-  return simulation;
+  return simulated(run, seconds * SECOND, { chronicle: false });
 }
 const idsOf = (all: readonly OperationRecord[]) => all.map(({ id }) => id);
 const valueIn = (run: Simulation) => (reading: Reading) => evaluate(reading, run).value;
@@ -31,14 +28,7 @@ function expectCount(run: Simulation, reading: Reading, wanted: readonly Operati
   expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
 }
 
-const island: Run = {
-  scenario: 'mumbai-island-cut',
-  mode: 'cp',
-  settings: [],
-  seed: 3,
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
-};
+const island: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed: 3 });
 
 describe('metrics computed from the history', () => {
   const run = at(40, island);
@@ -214,12 +204,7 @@ describe('metrics computed by the checkers', () => {
   const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
 
   test('two payments from one version count as a double spend', () => {
-    const pays = (client: string): Run['interventions'][number] => ({
-      kind: 'invoke',
-      at: SECOND,
-      client,
-      act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } },
-    });
+    const pays = (client: string): Run['interventions'][number] => pay(SECOND, client, 400);
     const both = { ...island, scenario: 'mumbai', interventions: ['asha', 'ravi'].map(pays) };
     const spends = (run: Run) =>
       valueIn(at(2, run))({ measure: 'breaches', invariant: 'no-double-spend' });
@@ -258,12 +243,8 @@ describe('metrics computed by the checkers', () => {
 
 describe('measures of two payments from one balance of 600, on the two sides of a partition', () => {
   const { fibres } = at(0, island).scenario.cuts[0]!;
-  const pays = (client: string, amount: number, seconds: number): Run['interventions'][number] => ({
-    kind: 'invoke',
-    at: seconds * SECOND,
-    client,
-    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
-  });
+  const pays = (client: string, amount: number, seconds: number): Run['interventions'][number] =>
+    pay(seconds * SECOND, client, amount);
   const both: Run = {
     ...island,
     scenario: 'mumbai',

@@ -3,21 +3,11 @@
  * and without a spare host, while one datacentre is partitioned.
  */
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
+import { runOf, SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
-
-const LEVELS = [
-  'ONE',
-  'TWO',
-  'THREE',
-  'QUORUM',
-  'ALL',
-  'LOCAL_ONE',
-  'LOCAL_QUORUM',
-  'EACH_QUORUM',
-] as const;
+import { clientAt, constant, scenarioFrom } from './scenarios.ts';
+import { LEVELS } from './quorum-prediction-runs.ts';
 
 /** Builds `centres` fully meshed datacentres, each with `machines` hosts and `copies` replicas of the key. */
 function scenarioOf(
@@ -38,14 +28,12 @@ function scenarioOf(
       id: `${a}-${b}`,
       a,
       b,
-      latency: { kind: 'constant' as const, micros: 20_000 },
+      latency: constant(20_000),
     })),
   );
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'regions',
     duration: 10 * SECOND,
-    detectionDelay: 200_000,
     sites: regions.map((id, centre) => ({ id, lon: 70 + centre, lat: 20, region: id })),
     fibres,
     hosts,
@@ -59,19 +47,11 @@ function scenarioOf(
         dynamo: { perRegion: copies },
       },
     },
-    clients: regions.map((site) => ({
-      id: `client-${site}`,
-      site,
-      service: 'main',
-      host: `${site}-m0`,
-      access: { kind: 'constant', micros: 1000 },
-      deadline: SECOND,
-    })),
-    cuts: [],
+    clients: regions.map((site) => clientAt(site, { id: `client-${site}`, host: `${site}-m0` })),
     timeline: fibres
       .filter(({ a }) => a === 'dc0')
       .map(({ id }) => ({ kind: 'cut', at: SECOND / 10, fibres: [id] })),
-  };
+  });
 }
 
 /** Reference model: true if `level` can be met by a client that reaches `reached` of `centres` datacentres. */
@@ -113,13 +93,9 @@ test.each(cases)(
   'each level is available as expected with $centres datacentres of $machines hosts and $copies replicas, one partitioned',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
-      const simulation = createSimulation({
-        scenario: scenarioOf(centres, machines, copies, level),
-        settings: [],
-        seed: 1,
-        interventions: [],
-        engineRevision: ENGINE_REVISION,
-      });
+      const simulation = createSimulation(
+        runOf({ scenario: scenarioOf(centres, machines, copies, level), seed: 1 }),
+      );
       // By 2 s the partition has been detected, so requests fail before any message is sent.
       simulation.scenario.clients.forEach(({ id }, index) => {
         const at = 2 * SECOND + index * 200_000;

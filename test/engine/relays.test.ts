@@ -1,32 +1,17 @@
 import { expect, test } from 'vitest';
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { ClientSettings, Intervention, Scenario } from '../../src/engine/index.ts';
-import { ms } from './runs.ts';
+import type { Scenario } from '../../src/engine/index.ts';
+import { ms, pay, runOf, simulated } from './runs.ts';
+import { clientAt, scenarioFrom } from './scenarios.ts';
 
-const phone = (id: string, host: string): ClientSettings => ({
-  id,
-  site: host,
-  service: 'main',
-  host,
-  access: { kind: 'constant', micros: ms(1) },
-  deadline: ms(900),
-});
-const pay = (at: number, client: string, amount: number): Intervention => ({
-  kind: 'invoke',
-  at,
-  client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
-});
+const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
 
 /**
  * Only host a can apply requests. It has no queue and rejects requests while busy. Its own client keeps it busy
  * around the time that c's forwarded request, or its duplicate, arrives.
  */
-const SCENARIO: Scenario = {
-  version: 1,
+const SCENARIO: Scenario = scenarioFrom({
   name: 'relays',
   duration: ms(2000),
-  detectionDelay: ms(200),
   sites: ['a', 'b', 'c'].map((id, lon) => ({ id, lon, lat: 0 })),
   fibres: ['b', 'c'].map((id) => ({
     id,
@@ -42,13 +27,12 @@ const SCENARIO: Scenario = {
   ],
   services: {},
   clients: [phone('near', 'a'), phone('far', 'c')],
-  cuts: [],
   timeline: [
     pay(ms(1000), 'far', 100),
     pay(ms(1020), 'near', 1),
     { kind: 'invoke', at: ms(1800), client: 'near', act: { kind: 'check', key: 'wallet' } },
   ],
-};
+});
 const COMMON = { hosts: ['a', 'b', 'c'], initial: { wallet: 600 } };
 
 test.each([
@@ -61,14 +45,7 @@ test.each([
   const outcomes = new Set<unknown>();
   for (let seed = 1; seed <= 20; seed++) {
     const scenario = { ...SCENARIO, services: { main: main as Scenario['services'][string] } };
-    const simulation = createSimulation({
-      scenario,
-      settings: [],
-      seed,
-      interventions: [],
-      engineRevision: ENGINE_REVISION,
-    });
-    simulation.runUntil(ms(2000));
+    const simulation = simulated(runOf({ scenario, seed }), ms(2000));
     const [far, near, seen] = simulation.history;
     const paid = (far!.outcome === 'ok' ? 100 : 0) + (near!.outcome === 'ok' ? 1 : 0);
     expect([seed, seen!.seen?.data]).toEqual([seed, 600 - paid]);

@@ -1,5 +1,12 @@
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
+import { createSimulation, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import type {
+  Change,
+  Intervention,
+  Mode,
+  Run,
+  Scenario,
+  Simulation,
+} from '../../src/engine/index.ts';
 
 export const ms = (count: number): number => count * 1000;
 export const SECOND = ms(1000);
@@ -16,17 +23,53 @@ export function runOf(changes: Partial<Run>): Run {
   };
 }
 
+type Update = Change | { kind: 'set'; amount: number };
+
+export function update(at: number, client: string, key: string, change: Update): Intervention {
+  return { kind: 'invoke', at, client, act: { kind: 'change', key, change } };
+}
+
 export function pay(at: number, client: string, amount: number): Intervention {
-  const change = { kind: 'pay', amount } as const;
-  return { kind: 'invoke', at, client, act: { kind: 'change', key: 'wallet', change } };
+  return update(at, client, 'wallet', { kind: 'pay', amount });
 }
 
-export function check(at: number, client: string): Intervention {
-  return { kind: 'invoke', at, client, act: { kind: 'check', key: 'wallet' } };
+export function check(at: number, client: string, key = 'wallet'): Intervention {
+  return { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-export function simulated(run: Run, until?: number): Simulation {
-  const simulation = createSimulation(run);
+export function switchTo(mode: Mode, at: number, service = 'main'): Intervention {
+  return { kind: 'switch', at, service, mode };
+}
+
+export const outage = (host: string, from: number, to: number): Intervention[] => [
+  { kind: 'crash', at: from, host },
+  { kind: 'restart', at: to, host },
+];
+
+export const partition = (fibres: string[], from: number, to: number): Intervention[] => [
+  { kind: 'cut', at: from, fibres },
+  { kind: 'heal', at: to, fibres },
+];
+
+export const blockage = (pairs: [string, string][], from: number, to: number): Intervention[] => [
+  { kind: 'block', at: from, pairs },
+  { kind: 'unblock', at: to, pairs },
+];
+
+/** Returns the value of a result, or throws its problem. */
+export function valueOf<T>(result: { ok: true; value: T } | { ok: false; problem: unknown }): T {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+export const resolved = (run: Run): Scenario => valueOf(resolveScenario(run));
+
+export function simulated(
+  run: Run,
+  until?: number,
+  options?: Parameters<typeof createSimulation>[1],
+): Simulation {
+  const simulation = createSimulation(run, options);
   simulation.runUntil(until ?? simulation.scenario.duration);
   return simulation;
 }

@@ -8,7 +8,7 @@ import type { Intervention, Scenario, Simulation } from '../../src/engine/index.
 import { parentOperation } from '../../src/engine/model.ts';
 import { flipkart } from '../../src/engine/systems/flipkart/scenario.ts';
 import { microservices } from '../../src/engine/systems/microservices/scenario.ts';
-import { SECOND, ms, runOf } from './runs.ts';
+import { blockage, ms, outage, partition, runOf, SECOND } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
 /** A wrong setting must be exposed by one of this many schedules. */
@@ -30,18 +30,9 @@ function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
     const own = fibres.filter(({ a, b }) => a === host || b === host).map(({ id }) => id);
     const pairs = hosts.flatMap(({ id }): [string, string][] => (id === host ? [] : [[host, id]]));
     const kinds: Intervention[][] = [
-      [
-        { kind: 'crash', at, host },
-        { kind: 'restart', at: end, host },
-      ],
-      [
-        { kind: 'cut', at, fibres: own },
-        { kind: 'heal', at: end, fibres: own },
-      ],
-      [
-        { kind: 'block', at, pairs },
-        { kind: 'unblock', at: end, pairs },
-      ],
+      outage(host, at, end),
+      partition(own, at, end),
+      blockage(pairs, at, end),
     ];
     return kinds[below(kinds.length)]!;
   });

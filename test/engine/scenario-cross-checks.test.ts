@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { builtIn, parseScenario } from '../../src/engine/index.ts';
 import type { ProblemKind, Scenario } from '../../src/engine/index.ts';
+import { openLoop } from './scenarios.ts';
 
 const ACCESS = { kind: 'constant', micros: 1000 } as const;
 const BACKWARDS = { kind: 'uniform', min: 9, max: 3 } as const;
@@ -17,16 +18,7 @@ const crowd = {
   payMax: 100,
 };
 const way = { from: 'worli', to: 'bkc', latency: ACCESS };
-const workload = {
-  kind: 'open-loop' as const,
-  keys: ['wallet'],
-  gapMin: 2_000_000,
-  gapMax: 4_000_000,
-  readShare: 0.5,
-  payMin: 10,
-  payMax: 100,
-  start: 0,
-};
+const workload = openLoop(2_000_000, 4_000_000, { readShare: 0.5, payMin: 10, payMax: 100 });
 const follows = { client: 'ravi', after: 1000 };
 
 type Case = readonly [ProblemKind, string, (draft: Scenario) => void];

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { builtIn, createSimulation, nameProblem, parseScenario } from '../../src/engine/index.ts';
+import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { problemsOf, runOfDraft } from '../../src/store/editor/draft.ts';
 import { withName } from '../../src/store/editor/names.ts';
+import { simulated } from './runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
   'accepts the name %s',
@@ -46,8 +47,7 @@ test('a scenario with Unicode and spaces in its names has the same trace hash an
   if (!encoded.ok) throw new Error('no link');
   expect(decodeLink(encoded.value)).toMatchObject({ ok: true, value: { run } });
   const hashes = [runOfDraft(scenario), runOfDraft(mumbai)].map((each) => {
-    const simulation = createSimulation(each);
-    simulation.runUntil(5_000_000);
+    const simulation = simulated(each, 5_000_000);
     return simulation.traceHash();
   });
   expect(hashes[0]).toBe(hashes[1]);

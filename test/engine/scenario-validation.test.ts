@@ -5,8 +5,8 @@ import { plainScenario } from '../../src/engine/scenario/plain.ts';
 import { resolveServices } from '../../src/engine/scenario/presets.ts';
 import { loadScenario, parseRun, parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Fibre, Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
+import { resolved, runOf } from './runs.ts';
 
 const mumbai = builtIn('mumbai')!;
 const crowd = builtIn('mumbai-island-cut')!;
@@ -20,17 +20,6 @@ function broken(change: (draft: Record<string, never>) => void): unknown {
 function problemOf(data: unknown): [string, string] {
   const parsed = parseScenario(data);
   return parsed.ok ? ['ok', ''] : [parsed.problem.kind, parsed.problem.path];
-}
-
-function run(parts: Partial<Run> = {}): Run {
-  return {
-    scenario: 'mumbai',
-    settings: [],
-    seed: 7,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-    ...parts,
-  };
 }
 
 function component(scenario: Scenario, from: string, cut: readonly string[]): string[] {
@@ -295,7 +284,7 @@ describe('mode and settings', () => {
       { read: 'QUORUM', write: 'QUORUM', quorum: 'strict', readRepair: 'blocking' },
     ],
   ] as const)('mode %s resolves to its preset protocol and settings', (mode, protocol, preset) => {
-    const [service] = services(run({ mode }));
+    const [service] = services(runOf({ mode }));
     expect(service).toMatchObject({ mode, protocol, ...preset });
   });
 
@@ -304,7 +293,7 @@ describe('mode and settings', () => {
       { path: 'services.main.read', value: 'ONE' },
       { path: 'services.main.write', value: 2 },
     ];
-    expect(services(run({ mode: 'tunable', settings }))[0]).toMatchObject({
+    expect(services(runOf({ mode: 'tunable', settings }))[0]).toMatchObject({
       read: 'ONE',
       write: 2,
       quorum: 'strict',
@@ -314,7 +303,7 @@ describe('mode and settings', () => {
   test('speculativeRetry accepts 0, a time, or a percentile', () => {
     const path = 'services.main.dynamo.speculativeRetry';
     const fits = (value: string | number): boolean =>
-      resolveScenario(run({ settings: [{ path, value }] })).ok;
+      resolveScenario(runOf({ settings: [{ path, value }] })).ok;
     expect([0, 50_000, '50p', '99p', '99.9p'].filter((value) => !fits(value))).toEqual([]);
     const others = [5, -1, '', '99', 'p99', '49p', '100p', '99.99p', '99 p', '99P', '9p'];
     expect(others.filter(fits)).toEqual([]);
@@ -323,7 +312,7 @@ describe('mode and settings', () => {
   test('a service that is not switchable ignores the run’s mode', () => {
     const scenario = structuredClone(mumbai);
     scenario.services['main']!.switchable = false;
-    expect(services(run({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');
+    expect(services(runOf({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');
   });
 
   test('setting paths address list items by id or index, and create missing optional objects', () => {
@@ -332,7 +321,7 @@ describe('mode and settings', () => {
       { path: 'clients.1.deadline', value: 500_000 },
       { path: 'services.main.dynamo.hintedHandoff', value: false },
     ];
-    const resolved = resolveScenario(run({ settings }));
+    const resolved = resolveScenario(runOf({ settings }));
     if (!resolved.ok) throw new Error(resolved.problem.kind);
     expect(resolved.value.fibres[3]!.loss).toBe(0.25);
     expect(resolved.value.clients[1]!.deadline).toBe(500_000);
@@ -353,20 +342,20 @@ describe('mode and settings', () => {
     ['fibres.harbour.loss', 2, 'out-of-range'],
     ['clients.asha.host', 'pune', 'unknown-reference'],
   ])('--set %s=%s is refused: %s', (path, value, kind) => {
-    const resolved = resolveScenario(run({ settings: [{ path, value }] }));
+    const resolved = resolveScenario(runOf({ settings: [{ path, value }] }));
     expect(resolved).toMatchObject({ ok: false, problem: { kind } });
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
   test('a run with an unknown scenario, link or mode is rejected', () => {
-    expect(resolveScenario(run({ scenario: 'pune' }))).toMatchObject({
+    expect(resolveScenario(runOf({ scenario: 'pune' }))).toMatchObject({
       problem: { kind: 'unknown-reference', path: 'scenario' },
     });
     const interventions = [{ kind: 'cut', at: 5, fibres: ['tunnel'] } as const];
-    expect(resolveScenario(run({ interventions: interventions as never }))).toMatchObject({
+    expect(resolveScenario(runOf({ interventions: interventions as never }))).toMatchObject({
       problem: { kind: 'unknown-reference', path: 'interventions.0.fibres.0' },
     });
-    expect(parseRun(run({ mode: 'ca' as Mode }))).toMatchObject({
+    expect(parseRun(runOf({ mode: 'ca' as Mode }))).toMatchObject({
       problem: { kind: 'wrong-type', path: 'mode' },
     });
   });
@@ -375,30 +364,26 @@ describe('mode and settings', () => {
     const heal = { kind: 'heal', at: 9, fibres: ['harbour'] } as const;
     const cut = { kind: 'cut', at: 2, fibres: ['harbour'] } as const;
     const again = { kind: 'cut', at: 2, fibres: ['airoli'] } as const;
-    const parsed = parseRun(run({ interventions: [heal, cut, again] as never }));
+    const parsed = parseRun(runOf({ interventions: [heal, cut, again] as never }));
     expect(parsed).toMatchObject({ ok: true, value: { interventions: [cut, again, heal] } });
   });
 });
 
-function services(of: Run): ReturnType<typeof resolveServices> {
-  const resolved = resolveScenario(of);
-  if (!resolved.ok) throw new Error(`${resolved.problem.kind} at ${resolved.problem.path}`);
-  return resolveServices(resolved.value);
-}
+const services = (run: Run) => resolveServices(resolved(run));
 
 describe('resolving the guided intro’s scenario without the validation schema', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
   test.each(modes)('gives the same result as the schema under %s', (mode) => {
-    const plain = run({ scenario: mumbai.name, ...(mode && { mode }) });
+    const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });
     expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
   });
 
   test('returns null for runs with settings, other built-ins or custom scenarios', () => {
     for (const { name } of BUILT_IN.filter(({ name }) => name !== mumbai.name))
-      expect(plainScenario(run({ scenario: name }))).toBeNull();
+      expect(plainScenario(runOf({ scenario: name }))).toBeNull();
     const set = [{ path: 'services.main.read', value: 'ONE' }];
-    expect(plainScenario(run({ settings: set }))).toBeNull();
-    expect(plainScenario(run({ scenario: mumbai }))).toBeNull();
-    expect(plainScenario(run({ scenario: 'nowhere' }))).toBeNull();
+    expect(plainScenario(runOf({ settings: set }))).toBeNull();
+    expect(plainScenario(runOf({ scenario: mumbai }))).toBeNull();
+    expect(plainScenario(runOf({ scenario: 'nowhere' }))).toBeNull();
   });
 });

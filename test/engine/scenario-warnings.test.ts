@@ -8,6 +8,7 @@ import { citiesDraft, smallDraft } from '../../src/store/editor/draft.ts';
 import { loadProblems } from '../../src/i18n/catalogues.ts';
 import { fileWarningText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';
+import { constant } from './scenarios.ts';
 
 const FOLDER = new URL('../paper/scenarios/', import.meta.url);
 const published = readdirSync(FOLDER).map((name): Scenario => {
@@ -31,7 +32,6 @@ const cities = (change: (draft: Scenario) => void): Scenario => {
   change(draft);
   return draft;
 };
-const constant = (micros: number) => ({ kind: 'constant' as const, micros });
 
 test('warns about a faster-than-light link and suggests the intended latency', async () => {
   const slipped = cities(({ fibres }) => (fibres[0]!.latency = constant(15)));

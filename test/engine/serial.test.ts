@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createSimulation, quorumAnalysisOf, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { checkRunReferences } from '../../src/engine/scenario/references.ts';
-import { ISLAND, ms, pay, runOf } from './runs.ts';
+import { ISLAND, ms, pay, runOf, simulated, switchTo } from './runs.ts';
 
 function serialRun(
   fields: Record<string, string | number | boolean> = {},
@@ -19,18 +19,8 @@ function serialRun(
   return runOf({ mode: 'tunable', settings: [...settings, ...patient], interventions });
 }
 
-function simulated(run: Run) {
-  const simulation = createSimulation(run);
-  simulation.runUntil(ms(8000));
-  return simulation;
-}
-const outcomes = (run: Run) => simulated(run).history.map(({ outcome }) => outcome);
-const switchTo = (mode: 'ap' | 'cp' | 'tunable', at: number): Intervention => ({
-  kind: 'switch',
-  at,
-  service: 'main',
-  mode,
-});
+const played = (run: Run) => simulated(run, ms(8000));
+const outcomes = (run: Run) => played(run).history.map(({ outcome }) => outcome);
 
 test.each([
   [{ read: 'QUORUM' }, 'serial-mixed'],
@@ -67,7 +57,7 @@ test.each(['ap', 'cp'] as const)(
   'a switch to %s at any moment of a payment takes it at most once',
   (mode) => {
     for (let after = 0; after <= 200; after += 20) {
-      const simulation = simulated(
+      const simulation = played(
         serialRun({}, pay(ms(2000), 'asha', 100), switchTo(mode, ms(2000 + after))),
       );
       const balances = new Set(

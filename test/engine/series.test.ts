@@ -1,15 +1,13 @@
 import { expect, test } from 'vitest';
-import { createSimulation, latestPartition, namedPeriods } from '../../src/engine/index.ts';
+import { latestPartition, namedPeriods } from '../../src/engine/index.ts';
 import type { Intervention, OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
 import { ISLAND, ms, pay, runOf } from '../ui/runs.ts';
+import { simulated } from './runs.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
 
-function simulated(run: Partial<Run>, until: number): Simulation {
-  const simulation = createSimulation(runOf({ settings: TRAFFIC, ...run }));
-  simulation.runUntil(ms(until));
-  return simulation;
-}
+const played = (run: Partial<Run>, until: number): Simulation =>
+  simulated(runOf({ settings: TRAFFIC, ...run }), ms(until));
 
 const periodsOf = (simulation: Simulation) =>
   namedPeriods(simulation.scenario, simulation.measures().periods);
@@ -27,7 +25,7 @@ const countOf = (operations: readonly OperationRecord[]) => ({
 
 test('each side’s availability counts only the requests that began and ended during the partition', () => {
   const heal = { kind: 'heal', at: ms(6300), fibres: ISLAND } as const;
-  const simulation = simulated({ interventions: [cut(2500, ISLAND), heal] }, 9000);
+  const simulation = played({ interventions: [cut(2500, ISLAND), heal] }, 9000);
   const within = simulation.history.filter(
     (one) => one.outcome && one.invokedAt >= ms(2500) && one.finishedAt < ms(6300),
   );
@@ -51,7 +49,7 @@ test('a cut that only reroutes starts no new period, but each new partition does
     cut(4000, ['airoli']),
     cut(5000, ['western-line']),
   ];
-  const periods = periodsOf(simulated({ interventions }, 6000));
+  const periods = periodsOf(played({ interventions }, 6000));
   expect(periods.map(({ since, sides }) => [since, sides.length])).toEqual([
     [0, 1],
     [ms(3000), 2],
@@ -61,7 +59,7 @@ test('a cut that only reroutes starts no new period, but each new partition does
 
 test('clients that are cut off from every replica are a side of their own', () => {
   const interventions = [cut(2000, ['indore-mumbai']), pay(ms(2500), 'lata', 50)];
-  const { sides } = periodsOf(simulated({ scenario: 'india', interventions }, 4000)).at(-1)!;
+  const { sides } = periodsOf(played({ scenario: 'india', interventions }, 4000)).at(-1)!;
   expect(sides[1]).toMatchObject({ name: 'indore', hosts: [], answered: 0, closed: 1 });
   expect(sides[0]!.answered).toBe(sides[0]!.closed);
 });
@@ -69,7 +67,7 @@ test('clients that are cut off from every replica are a side of their own', () =
 test.each(['cp', 'ap', 'tunable'] as const)(
   '%s: each second of the series counts the operations that ended in it',
   (mode) => {
-    const simulation = simulated({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
+    const simulation = played({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
     const { seconds, violations } = simulation.measures();
     expect(seconds.map(({ at }) => at / 1e6)).toEqual([1, 2, 3, 4, 5, 6]);
     for (const { at, requests, ...second } of seconds) {
@@ -94,12 +92,12 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 
 test('a clone’s per-second metrics are independent of the original’s', () => {
   const run = { mode: 'ap', interventions: [cut(2500, ISLAND)] } satisfies Partial<Run>;
-  const simulation = simulated(run, 3400);
+  const simulation = played(run, 3400);
   const before = structuredClone(simulation.measures().seconds);
   const clone = simulation.clone();
   clone.runUntil(ms(6000));
   expect(simulation.measures().seconds).toEqual(before);
-  const { periods, seconds } = simulated(run, 6000).measures();
+  const { periods, seconds } = played(run, 6000).measures();
   expect(clone.measures()).toMatchObject({ periods, seconds });
   const part = clone.measures({ service: 'main', has: () => true });
   expect(part).toMatchObject({ periods, seconds });

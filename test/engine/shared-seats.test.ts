@@ -2,14 +2,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../src/engine/datatypes/record.ts';
-import { ENGINE_REVISION, SYSTEMS } from '../../src/engine/index.ts';
+import { SYSTEMS } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 import { composeSimulation } from '../../src/engine/scenario/compose.ts';
 import { kindsAmong } from '../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
-import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import '../seeded.ts';
-import { ms } from './runs.ts';
+import { ms, resolved, runOf } from './runs.ts';
 
 const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
@@ -32,8 +31,8 @@ const buy = (client: string, amount: number): Act => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
 });
 
-function runOf(mode: 'cp' | 'ap', seed: number): Run {
-  return {
+function runWith(mode: 'cp' | 'ap', seed: number): Run {
+  return runOf({
     scenario: {
       ...merging,
       services: { seats: merging.services['seats']! },
@@ -43,16 +42,12 @@ function runOf(mode: 'cp' | 'ap', seed: number): Run {
     mode,
     settings: [{ path: 'strategy', value: 'shared-out' }],
     seed,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
+  });
 }
 
 function started(run: Run, shares: Kind): Simulation {
-  const scenario = resolveScenario(run);
-  if (!scenario.ok) throw new Error(scenario.problem.kind);
   const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, shares }) };
-  return composeSimulation(run, scenario.value, parts, { measured: false });
+  return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 
 const sold = ({ hands }: Simulation): number =>
@@ -119,7 +114,7 @@ function play(run: Simulation, phases: readonly Phase[]): void {
 const oversold = (shares: Kind) =>
   fc.check(
     fc.property(plans, ({ mode, seed, phases }) => {
-      const run = started(runOf(mode, seed), shares);
+      const run = started(runWith(mode, seed), shares);
       play(run, phases);
       return sold(run) <= SEATS;
     }),
@@ -146,7 +141,7 @@ test.each<[string, Kind]>([
 });
 
 test('under CP, the majority can sell all seats except a partitioned city’s share', () => {
-  const run = started(runOf('ap', 5), KINDS.shares);
+  const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: Act) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;
   go(1000, { kind: 'cut', fibres: around! });

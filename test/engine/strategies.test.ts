@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import {
-  ENGINE_REVISION,
   parseScenario,
   resolveScenario,
   scenarioProblems,
@@ -10,19 +9,16 @@ import type { Run, Setting } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { resolved, runOf } from './runs.ts';
 
 const choose = (value: string): Setting => ({ path: 'strategy', value });
 const OLD = 'services.boards.dynamo.darkAfter';
 
-function runOf(settings: Setting[], more: Partial<Run> = {}): Run {
-  const run = { scenario: trains, seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
-  return { ...run, settings, ...more };
-}
+const runWith = (settings: Setting[], more: Partial<Run> = {}): Run =>
+  runOf({ scenario: trains, seed: 1, settings, ...more });
 
 function boardsOf(settings: Setting[], more?: Partial<Run>) {
-  const resolved = resolveScenario(runOf(settings, more));
-  if (!resolved.ok) throw new Error(resolved.problem.kind);
-  const { mode, dynamo } = resolved.value.services['boards']!;
+  const { mode, dynamo } = resolved(runWith(settings, more)).services['boards']!;
   return { mode, dynamo };
 }
 
@@ -45,18 +41,18 @@ test('a run’s mode and settings override its strategy, whatever their order', 
 
 test('every strategy of the trains scenario is valid', () => {
   for (const name of Object.keys(trains.strategies!))
-    expect(writtenScenario(runOf([choose(name)])).ok).toBe(true);
+    expect(writtenScenario(runWith([choose(name)])).ok).toBe(true);
 });
 
 test('selecting an unknown or invalid strategy is rejected', () => {
-  expect(resolveScenario(runOf([choose('hope')]))).toMatchObject({
+  expect(resolveScenario(runWith([choose('hope')]))).toMatchObject({
     ok: false,
     problem: { kind: 'unknown-reference', path: 'strategy', parameters: { id: 'hope' } },
   });
   const odd = [{ path: 'services.boards.read', value: 9 }];
   const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
-  expect(resolveScenario(runOf([], { scenario })).ok).toBe(true);
-  expect(resolveScenario(runOf([choose('odd')], { scenario })).ok).toBe(false);
+  expect(resolveScenario(runWith([], { scenario })).ok).toBe(true);
+  expect(resolveScenario(runWith([choose('odd')], { scenario })).ok).toBe(false);
 });
 
 test.each<[string, Setting[], { kind: string; path: string }]>([
@@ -108,7 +104,7 @@ test('an invariant’s promisedIn may name a strategy only if that strategy exis
 });
 
 test('a link preserves the scenario’s strategies and the selected one', () => {
-  const run = runOf([choose('say-how-old')]);
+  const run = runWith([choose('say-how-old')]);
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');
   const decoded = decodeLink(encoded.value);

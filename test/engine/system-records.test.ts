@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import { BUILT_IN, resolveScenario } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   TOPICS,
@@ -10,6 +10,7 @@ import {
 import type { SystemRecord, SystemText, Try } from '../../src/engine/internal.ts';
 import { readingsIn as readingsOfConditions } from '../../src/engine/reading/conditions.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { runOf } from './runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
   const { scenario, tries = [], views = [], grid } = system;
@@ -20,13 +21,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
   const keys = Object.keys(text);
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
-  const run = {
-    scenario,
-    settings: [],
-    seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
+  const run = runOf({ scenario, seed: 1 });
   const resolved = resolveScenario(run);
   const { services, hosts } = resolved.ok ? resolved.value : scenario;
   const conditions = [

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { SYSTEMS, borneOut, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/engine/internal.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
+import { simulated } from './runs.ts';
 
 test('a claimed range tolerates three outliers in a hundred runs, but an exact value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -86,8 +87,7 @@ test.each([
     .filter((claim) => claim.run === run)
     .map(({ id, at = system.scenario.duration, measure }) => {
       const seeded = { ...runs[run]!, seed: 7, engineRevision: ENGINE_REVISION };
-      const simulation = createSimulation(seeded, { measured: !unmeasured });
-      simulation.runUntil(at);
+      const simulation = simulated(seeded, at, { measured: !unmeasured });
       return [id, measure(simulation)] as const;
     });
   const setup = system.claims.find((claim) => runName(system, claim) === run)!;

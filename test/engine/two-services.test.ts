@@ -1,36 +1,27 @@
 import { expect, test } from 'vitest';
-import { SECOND } from './runs.ts';
-import { createSimulation } from '../../src/engine/index.ts';
+import { runOf, SECOND, simulated } from './runs.ts';
 import type { ClientSettings, Run, Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { clientAt, constant, openLoop } from './scenarios.ts';
 
 function twoServices(): Scenario {
   const { main } = mumbai.services;
   const crowd = mumbai.hosts.flatMap(({ id, site }) =>
-    (['money', 'feed'] as const).map((service): ClientSettings => ({
-      id: `${service}-${id}`,
-      site,
-      service,
-      host: id,
-      access: { kind: 'constant', micros: 1000 },
-      deadline: 250_000,
-      workload: {
-        kind: 'open-loop',
-        gapMin: 300_000,
-        gapMax: 500_000,
-        start: SECOND,
-        keys: ['wallet'],
-        readShare: 0.5,
-        payMin: 1,
-        payMax: 5,
-      },
-    })),
+    (['money', 'feed'] as const).map((service): ClientSettings =>
+      clientAt(site, {
+        id: `${service}-${id}`,
+        service,
+        host: id,
+        deadline: 250_000,
+        workload: openLoop(300_000, 500_000, { start: SECOND, readShare: 0.5, payMax: 5 }),
+      }),
+    ),
   );
   return {
     ...mumbai,
     name: 'two-services',
     duration: 40 * SECOND,
-    hosts: mumbai.hosts.map((host) => ({ ...host, disk: { kind: 'constant', micros: 800 } })),
+    hosts: mumbai.hosts.map((host) => ({ ...host, disk: constant(800) })),
     services: {
       money: { ...main!, mode: 'cp', initial: { wallet: 100_000 } },
       feed: { ...main!, mode: 'ap', initial: { wallet: 100_000 } },
@@ -45,17 +36,10 @@ function twoServices(): Scenario {
   };
 }
 
-const run: Run = {
-  scenario: twoServices(),
-  seed: 2,
-  settings: [],
-  interventions: [],
-  engineRevision: 1,
-};
+const run: Run = runOf({ scenario: twoServices(), seed: 2 });
 
 test('Raft and Dynamo services on the same hosts keep their own guarantees through a partition and a crash', () => {
-  const simulation = createSimulation(run);
-  simulation.runUntil(15 * SECOND);
+  const simulation = simulated(run, 15 * SECOND);
   const during = (service: string) =>
     simulation.history.filter(
       (each) =>
@@ -86,7 +70,6 @@ test('Raft and Dynamo services on the same hosts keep their own guarantees throu
   expect(servicesViolated).toEqual(new Set(['feed']));
   expect(convergedAt).not.toBeNull();
 
-  const again = createSimulation(run);
-  again.runUntil(40 * SECOND);
+  const again = simulated(run, 40 * SECOND);
   expect(again.traceHash()).toBe(simulation.traceHash());
 });

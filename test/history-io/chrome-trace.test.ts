@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { ChromeTrace } from '../../src/history-io/chrome-trace.ts';
-import { check, ms, pay, runOf } from '../engine/runs.ts';
+import { check, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { breachesOf } from './trace-format.ts';
 
 const FAULTS: Run['interventions'] = [
@@ -83,8 +83,7 @@ describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
   });
 
   test('does not affect the traced run', () => {
-    const plain = createSimulation(runOf({ mode, interventions: FAULTS }));
-    plain.runUntil(ms(3000));
+    const plain = simulated(runOf({ mode, interventions: FAULTS }), ms(3000));
     expect(simulation.traceHash()).toBe(plain.traceHash());
   });
 });

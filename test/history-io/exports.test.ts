@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { partition, SECOND } from '../engine/runs.ts';
 import { simulateRun } from '../../src/cli/report.ts';
 import {
   BUILT_IN,
@@ -76,10 +76,7 @@ test.each(CASES)(
     });
     fc.assert(
       fc.property(faults, ({ seed, cut, at, lasts }) => {
-        const interventions: Intervention[] = [
-          { kind: 'cut', at, fibres: cut },
-          { kind: 'heal', at: at + lasts, fibres: cut },
-        ];
+        const interventions: Intervention[] = partition(cut, at, at + lasts);
         const until = process.env['PROVE'] ? 60 * SECOND : 5 * SECOND;
         const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
         const { linearizable, unchecked } = report.consistency;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation, mumbai } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/history-io/run-log.ts';
 import { SHIVIZ_PARSER, shivizLog } from '../../src/history-io/shiviz.ts';
-import { ms, pay, runOf } from '../engine/runs.ts';
+import { ms, pay, runOf, simulated } from '../engine/runs.ts';
 
 interface Event {
   readonly host: string;
@@ -26,8 +26,7 @@ const isBefore = (a: Event, b: Event): boolean =>
 test('ShiViz vector clocks count each host’s events and propagate with messages', () => {
   const log = new RunLog();
   const run = runOf({ interventions: [pay(ms(1100), 'asha', 100)] });
-  const simulation = createSimulation(run, { observers: () => [log] });
-  simulation.runUntil(ms(1050));
+  const simulation = simulated(run, ms(1050), { observers: () => [log] });
   log.begin(simulation);
   simulation.runUntil(ms(1300));
   const events = eventsIn(shivizLog(log, simulation));

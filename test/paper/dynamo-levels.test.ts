@@ -11,17 +11,7 @@ import { placeReplicas as placedOf } from '../../src/engine/protocol/dynamo/plac
 import { walkUnder } from '../../src/engine/protocol/dynamo/quorum-math.ts';
 import { Cluster, groups, read, SECOND, write } from '../trace/dynamo/cluster.ts';
 import { forAll } from '../for-all.ts';
-
-const LEVELS = [
-  'ONE',
-  'TWO',
-  'THREE',
-  'QUORUM',
-  'ALL',
-  'LOCAL_ONE',
-  'LOCAL_QUORUM',
-  'EACH_QUORUM',
-] as const satisfies ConsistencyLevel[];
+import { LEVELS } from '../engine/quorum-prediction-runs.ts';
 
 /** The oracle: true if the replicas that answered satisfy the level's documented definition. */
 function isEnough(

@@ -9,6 +9,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../src/engine/index.ts';
 import type { Experiment, Published, ExperimentSample, Scenario } from '../../src/engine/index.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
+import { valueOf } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -178,12 +179,8 @@ test.runIf(process.env['PROVE']).each(PARTS)(
 
 const FOLDER = new URL('scenarios/', import.meta.url);
 
-function scenarioOf(file: string): Scenario {
-  const scenario = loadScenario(readFileSync(new URL(file, FOLDER), 'utf8'));
-  if (!scenario.ok)
-    throw new Error(`${file}: ${scenario.problem.kind} at ${scenario.problem.path}`);
-  return scenario.value;
-}
+const scenarioOf = (file: string): Scenario =>
+  valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
 /** No published table covers this scenario; wars.test.ts checks it against the WARS model. */
 const WAN = 'pbs-wan-r1-w1.json';

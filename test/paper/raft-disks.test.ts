@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
+import { outage, runOf, simulated } from '../engine/runs.ts';
+import { clientAt, constant, openLoop, scenarioFrom } from '../engine/scenarios.ts';
 
 const MS = 1000;
 const BALANCE = 100_000;
@@ -13,20 +14,18 @@ const PLACES = ['dadar', 'thane', 'panvel'];
  * leader because its election timer starts nearly expired.
  */
 function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[] = []): Scenario {
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'slow-disks',
     duration: 6000 * MS,
-    detectionDelay: 200 * MS,
     sites: PLACES.map((id, i) => ({ id, lon: 72.8 + i / 10, lat: 19 + i / 10 })),
     fibres: PLACES.map((a, i) => {
       const b = PLACES[(i + 1) % 3]!;
-      return { id: `${a}-${b}`, a, b, latency: { kind: 'constant', micros: 2 * MS } };
+      return { id: `${a}-${b}`, a, b, latency: constant(2 * MS) };
     }),
     hosts: PLACES.map((id, i) => ({
       id,
       site: id,
-      disk: { kind: 'constant', micros: disks[i]! * MS },
+      disk: constant(disks[i]! * MS),
     })),
     services: {
       main: {
@@ -36,39 +35,22 @@ function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[]
         raft: { start: { dadar: { elapsed: 149 * MS } } },
       },
     },
-    clients: PLACES.map((id) => ({
-      id: `from-${id}`,
-      site: id,
-      service: 'main',
-      host: id,
-      access: { kind: 'constant', micros: 1 },
-      deadline: gap - 1,
-      workload: {
-        kind: 'open-loop',
-        gapMin: gap,
-        gapMax: gap + 7 * MS,
-        start: 1000 * MS,
-        end: 4000 * MS,
-        keys: ['till'],
-        readShare: 0,
-        payMin: 1,
-        payMax: 1,
-      },
-    })),
-    cuts: [],
+    clients: PLACES.map((id) =>
+      clientAt(id, {
+        id: `from-${id}`,
+        access: constant(1),
+        deadline: gap - 1,
+        workload: openLoop(gap, gap + 7 * MS, { start: 1000 * MS, end: 4000 * MS, keys: ['till'] }),
+      }),
+    ),
     timeline,
-  };
+  });
 }
 
-function simulated(scenario: Scenario): Simulation {
-  const run = { scenario, settings: [], seed: 3, interventions: [] };
-  const simulation = createSimulation({ ...run, engineRevision: ENGINE_REVISION });
-  simulation.runUntil(scenario.duration);
-  return simulation;
-}
+const played = (scenario: Scenario): Simulation => simulated(runOf({ scenario, seed: 3 }));
 
 test('a payment takes one disk write plus the network round trips', () => {
-  const { latency } = simulated(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
+  const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
   // A payment takes 29 ms from the leader's site (a 25 ms disk write and a 4 ms round trip), and one more round
   // trip from other sites.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
@@ -80,11 +62,10 @@ test('no acknowledged write is lost when all hosts crash, whatever the timing', 
   // acknowledge a write with just one durable replica.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
-    const timeline = PLACES.flatMap((host, i): Intervention[] => [
-      { kind: 'crash', at: (at + 2 * i) * MS, host },
-      { kind: 'restart', at: (at + 300) * MS, host },
-    ]);
-    const simulation = simulated(slowDiskScenario([100, 5, 100], 150 * MS, timeline));
+    const timeline = PLACES.flatMap((host, i): Intervention[] =>
+      outage(host, (at + 2 * i) * MS, (at + 300) * MS),
+    );
+    const simulation = played(slowDiskScenario([100, 5, 100], 150 * MS, timeline));
     const { log } = simulation.replicas[0]!.state as RaftState;
     const logged = new Set(
       entriesFrom(log, 0).map((entry) => (entry.kind === 'command' ? entry.request.id : 0)),

@@ -6,14 +6,15 @@
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type {
   Intervention,
   ConsistencyLevelName,
   Scenario,
   ServiceSettings,
 } from '../../src/engine/scenario/types.ts';
-import { ms } from '../engine/runs.ts';
+import { ms, runOf } from '../engine/runs.ts';
+import { constant, scenarioFrom } from '../engine/scenarios.ts';
+import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 type City = (typeof CITIES)[number];
@@ -36,24 +37,21 @@ function threeCityScenario(
   service: Partial<ServiceSettings>,
   faults: readonly Intervention[],
 ): Scenario {
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'three-cities',
     duration: END,
-    detectionDelay: ms(200),
     sites: CITIES.map((id, index) => ({ id, lon: 72 + index, lat: 19, region: id })),
     fibres: Object.entries(ROUND_TRIPS).map(([id, roundTrip]) => {
       const [a, b] = id.split('-') as [City, City];
-      return { id, a, b, latency: { kind: 'constant', micros: ms(roundTrip / 2) } };
+      return { id, a, b, latency: constant(ms(roundTrip / 2)) };
     }),
     hosts: HOSTS.map((id) => ({ id, site: id.slice(0, -2) })),
     services: { main: { mode: 'tunable', hosts: HOSTS, initial: {}, ...service } },
-    clients: [],
     crowd: {
       size: HOSTS.length,
       keys: 60,
       balance: 50_000,
-      access: { kind: 'constant', micros: ACCESS },
+      access: constant(ACCESS),
       deadline: ms(250),
       gapMin: ms(300),
       gapMax: ms(500),
@@ -62,9 +60,8 @@ function threeCityScenario(
       payMin: 1,
       payMax: 20,
     },
-    cuts: [],
     timeline: [...faults],
-  };
+  });
 }
 
 const levels = (
@@ -94,10 +91,7 @@ const apart = (one: City, other: City): Intervention => ({
   kind: 'block',
   at: FAULT_AT,
   pairs: hostsOf(one).flatMap((a) =>
-    hostsOf(other).flatMap((b): [string, string][] => [
-      [a, b],
-      [b, a],
-    ]),
+    hostsOf(other).flatMap((b): [string, string][] => bothWays(a, b)),
   ),
 });
 
@@ -112,13 +106,9 @@ interface Measured {
 
 /** Median latency per city of requests started after SETTLED. Null if none succeeded. */
 function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]): Measured {
-  const simulation = createSimulation({
-    scenario: threeCityScenario(service, faults),
-    settings: [],
-    seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
+  const simulation = createSimulation(
+    runOf({ scenario: threeCityScenario(service, faults), seed: 1 }),
+  );
   simulation.runUntil(END);
   const inCity = (reads: boolean, place: number): number | null => {
     const asked = simulation.history.filter(

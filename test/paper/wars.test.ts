@@ -10,8 +10,8 @@ import type { Experiment, LatencySpec, Published, Scenario } from '../../src/eng
 import { sampleDelay } from '../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import { Dice } from '../../src/engine/swarm/dice.ts';
+import { runOf } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
@@ -189,13 +189,7 @@ test('the CLI reports the same freshness and latency as the laboratory panel for
     readAfter: [0, 2500],
     writes: 100,
   });
-  const run = {
-    scenario,
-    settings: [],
-    seed: 7,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
+  const run = runOf({ scenario });
   const { metrics, latencyMs } = simulateRun(run, null).report;
   const statistic = (series: string, below: number): Published => ({
     row: `${series} ${below}`,

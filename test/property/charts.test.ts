@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { SECOND, simulated } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { bandsOf } from '../../src/ui/panels/charts/bands.ts';
@@ -77,8 +77,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const { sent, died } = messagesOf(columns, meters.samples);
       // The rates of complete columns, times their duration, must sum to the message totals.
       const whole = Math.floor(now / columns.step);
-      const until = createSimulation(crowd(mode));
-      until.runUntil(whole * columns.step);
+      const until = simulated(crowd(mode), whole * columns.step);
       const seconds = columns.step / SECOND;
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
@@ -133,8 +132,7 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
   forAll(60, fc.array(act, { maxLength: 8 }), moment, (acts, now) => {
     const interventions = acts.toSorted((a, b) => a.at - b.at);
     const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
-    const simulation = createSimulation(run);
-    simulation.runUntil(now);
+    const simulation = simulated(run, now);
     const { cuts, faults } = takeSlice(simulation, run);
     const bands = bandsOf(simulation.scenario, run, now);
     const broken = {

@@ -6,30 +6,22 @@ import { builtIn } from '../../src/engine/scenario/library/index.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
+import { pay, runOf, simulated } from '../engine/runs.ts';
 
 const mumbai = builtIn('mumbai')!;
 const SOUTH = ['nariman-point', 'worli'];
 
 function crowded(size: number, parts: Partial<Run> = {}): Run {
-  return {
-    scenario: 'mumbai',
+  return runOf({
     settings: size === 0 ? [] : [{ path: 'crowd.size', value: size }],
     seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
     ...parts,
-  };
+  });
 }
 
 const INTERVENTIONS: Intervention[] = [
-  {
-    kind: 'invoke',
-    at: 2_000_000,
-    client: 'asha',
-    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
-  },
+  pay(2_000_000, 'asha', 100),
   { kind: 'invoke', at: 3_000_000, client: 'ravi', act: { kind: 'check', key: 'wallet' } },
 ];
 
@@ -42,8 +34,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
   ] as const)(
     '%s under %s keeps its recorded trace hash without background clients',
     (name, mode, hash) => {
-      const simulation = createSimulation(crowded(0, { scenario: name, mode }));
-      simulation.runUntil(60_000_000);
+      const simulation = simulated(crowded(0, { scenario: name, mode }), 60_000_000);
       expect(simulation.traceHash()).toBe(hash);
     },
   );
@@ -84,8 +75,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
 
 describe('background clients', () => {
   test('every wallet is used from both the south and the north sites', () => {
-    const simulation = createSimulation(crowded(12, { mode: 'ap' }));
-    simulation.runUntil(30_000_000);
+    const simulation = simulated(crowded(12, { mode: 'ap' }), 30_000_000);
     const { sites, services } = simulation.scenario;
     const sides = new Map<string, Set<boolean>>();
     for (const { op, place } of simulation.history) {
@@ -101,8 +91,7 @@ describe('background clients', () => {
     expect(zipfWeights(4, 1)).toEqual([1_000_000, 500_000, 333_333, 250_000]);
     expect(zipfWeights(2, 4)).toEqual([1_000_000, 62_500]);
     expect(zipfWeights(1000, 4).every((weight) => weight >= 1)).toBe(true);
-    const simulation = createSimulation(crowded(40, { mode: 'ap' }));
-    simulation.runUntil(60_000_000);
+    const simulation = simulated(crowded(40, { mode: 'ap' }), 60_000_000);
     const total = simulation.history.length;
     const weights = zipfWeights(20, 1);
     const sum = weights.reduce((all, weight) => all + weight, 0);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BUILT_IN, createSimulation, typicalOf } from '../../src/engine/index.ts';
+import { BUILT_IN, typicalOf } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import {
   builtInDraft,
@@ -29,7 +29,7 @@ import {
   withoutWallet,
 } from '../../src/store/editor/services.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
+import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { forAll } from '../for-all.ts';
 
@@ -38,8 +38,7 @@ const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
 const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraft()];
 
 const hashOf = (run: Run, until: number): string => {
-  const simulation = createSimulation(run);
-  simulation.runUntil(until);
+  const simulation = simulated(run, until);
   return simulation.traceHash();
 };
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
 import { FLAP_WINDOW, STORM_SLOWER } from '../../src/engine/network/conditions.ts';
-import { crash, cut, idle, startKernel, restart, sender } from './kernel-harness.ts';
+import { crash, cut, idle, restart, runKernel, sender } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 import { forAll } from '../for-all.ts';
 
@@ -42,8 +42,7 @@ function two(
 }
 
 function eventLines(stage: KernelSetup, until = 10_000): string[] {
-  const { kernel, watcher } = startKernel(stage);
-  kernel.runUntil(until);
+  const { watcher } = runKernel(until, stage);
   return watcher.lines.filter((line) => !/started|send/.test(line));
 }
 
@@ -93,8 +92,7 @@ test('a paused host defers messages and timers, and handles them in order on res
     '500 1 gets m80 from 0',
     '500 1 steps deliver',
   ]);
-  const { kernel } = startKernel(stage);
-  kernel.runUntil(300);
+  const { kernel } = runKernel(300, stage);
   expect(kernel.replicas[1]).toMatchObject({ up: true, paused: true });
   expect(kernel.replicas[1]!.state).toMatchObject({ steps: 1 });
   expect(kernel.host(1).waiting).toBe(2);
@@ -126,8 +124,7 @@ test('a request to a paused host waits, and fails if the host then crashes', () 
     client: 0,
     act: { slot: 1, id: 7 },
   };
-  const { kernel, clients, watcher } = startKernel(two([], [pause(100), ask, crash(500, 1)]));
-  kernel.runUntil(499);
+  const { kernel, clients, watcher } = runKernel(499, two([], [pause(100), ask, crash(500, 1)]));
   expect(clients.lines).toEqual(['200 0 acts']);
   kernel.runUntil(1000);
   expect(watcher.lines).toContain('500 request dies of down on -1 at -1');
@@ -162,8 +159,7 @@ test('a paused host’s disk keeps syncing, but the waiting messages are sent on
     disk: { kind: 'constant', micros: 50 },
     interventions: [pause(20, 0), resume(400, 0)],
   };
-  const { kernel, watcher } = startKernel(stage);
-  kernel.runUntil(399);
+  const { kernel, watcher } = runKernel(399, stage);
   expect(kernel.replicas[0]).toMatchObject({ synced: 1, paused: true });
   kernel.runUntil(1000);
   expect(watcher.lines).toContain('500 1 gets written from 0');
@@ -173,8 +169,7 @@ test('clock skew affects `now` but never `steady`', () => {
   const seen: [number, number | undefined][] = [];
   const clock: ReplicaScript = (_state, input) => void seen.push([input.now, input.steady]);
   const stage = two([10, 300], [{ kind: 'skew', at: 200, host: 1, offset: -5000 }]);
-  const { kernel } = startKernel({ ...stage, acts: [sender(1, 10, 300), clock] });
-  kernel.runUntil(1000);
+  const {} = runKernel(1000, { ...stage, acts: [sender(1, 10, 300), clock] });
   expect(seen).toEqual([
     [0, 0],
     [110, 110],
@@ -236,8 +231,7 @@ test('an in-flight message keeps its route and is delayed by a later link that h
 test('a storm makes a link slow and intermittently down until it expires', () => {
   const instants = Array.from({ length: 400 }, (_, i) => 1000 + i * 5000);
   const stormy = two(instants, [storm(1_000_000, 1_000_000)]);
-  const { kernel, watcher } = startKernel(stormy);
-  kernel.runUntil(900_000);
+  const { kernel, watcher } = runKernel(900_000, stormy);
   expect(kernel.fibre(0).stormUntil).toBeNull();
   kernel.runUntil(1_500_000);
   expect(kernel.fibre(0).stormUntil).toBe(2_000_000);
@@ -276,8 +270,7 @@ test('under random faults, every sent message is delivered, dropped or waiting',
     fc.record({ kind: fc.constant('heal' as const), at, fibres: fc.constant([0]) }),
   );
   forAll(300, fc.array(act, { maxLength: 14 }), fc.integer({ min: 1, max: 3000 }), (acts, when) => {
-    const { kernel, watcher } = startKernel(two(instants, acts));
-    kernel.runUntil(when);
+    const { kernel, watcher } = runKernel(when, two(instants, acts));
     const fork = kernel.clone();
     kernel.runUntil(20_000);
     fork.runUntil(20_000);
@@ -297,8 +290,7 @@ test('after a pause, messages already in service or queued are handled before ne
     ...two([10, 20, 30, 60], [pause(150), resume(1000)]),
     serviceMicros: 100,
   };
-  const { kernel, watcher } = startKernel(stage);
-  kernel.runUntil(500);
+  const { kernel, watcher } = runKernel(500, stage);
   const fork = kernel.clone();
   kernel.runUntil(5000);
   fork.runUntil(5000);

@@ -211,6 +211,12 @@ export function startKernel(setup: KernelSetup): {
   return { kernel, watcher, clients };
 }
 
+export function runKernel(until: number, setup: KernelSetup): ReturnType<typeof startKernel> {
+  const started = startKernel(setup);
+  started.kernel.runUntil(until);
+  return started;
+}
+
 export const idle: ReplicaScript = () => {};
 
 /** Builds a replica script that runs each entry of `plan` at its simulated time. */
@@ -230,8 +236,7 @@ export function lines(
   setup: Partial<KernelSetup> & { readonly acts: KernelSetup['acts'] },
   t = 100_000,
 ): string[] {
-  const { kernel, watcher } = startKernel({ sites: 2, fibres: [[0, 1, 1000]], ...setup });
-  kernel.runUntil(t);
+  const { watcher } = runKernel(t, { sites: 2, fibres: [[0, 1, 1000]], ...setup });
   return watcher.lines;
 }
 export const record = (kind: string): { kind: string } => ({ kind });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import type { Kernel } from '../../src/engine/kernel/kernel.ts';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
-import { crash, cut, heal, startKernel, restart } from './kernel-harness.ts';
+import { crash, cut, heal, restart, runKernel, startKernel } from './kernel-harness.ts';
 import type {
   ReplicaScript,
   ScriptedClients,
@@ -162,8 +162,7 @@ test('an intervention added mid-run has the same effect as one scheduled at the 
 });
 
 test('a clone diverges exactly at its own intervention, which does not affect the original', () => {
-  const { kernel } = startKernel(setupOf(3, []));
-  kernel.runUntil(30_000);
+  const { kernel } = runKernel(30_000, setupOf(3, []));
   const [fork, hash] = [kernel.clone(), kernel.traceHash()];
   fork.intervene(cut(30_001, 0));
   expect(fork.traceHash()).toBe(hash);
@@ -177,8 +176,7 @@ test('a clone diverges exactly at its own intervention, which does not affect th
 
 test('the trace hash has 16 hex digits and differs by seed', () => {
   const hashes = Array.from({ length: 50 }, (_, seed) => {
-    const { kernel } = startKernel(setupOf(seed, []));
-    kernel.runUntil(END);
+    const { kernel } = runKernel(END, setupOf(seed, []));
     expect(kernel.traceHash()).toMatch(/^[0-9a-f]{16}$/);
     expect(Number.parseInt(kernel.traceHash().slice(0, 8), 16)).toBe(kernel.prefixHash());
     return kernel.traceHash();
@@ -235,13 +233,12 @@ test('no two messages share a latency draw, however their causal chains branch a
     }
   };
   const fibres = setupOf(4, []).fibres!.map(([a, b, latency]) => [a, b, latency] as const);
-  const { kernel } = startKernel({
+  const { kernel } = runKernel(END, {
     ...setupOf(4, []),
     fibres,
     acts: [flood, flood, flood],
     recorder,
   });
-  kernel.runUntil(END);
   // 6 + 36 + 216 + 1296 messages over the four hops.
   expect(kernel.messages.sent).toBe(1554);
   expect(new Set(keys).size).toBe(keys.length);

@@ -8,9 +8,10 @@ import {
   idle,
   lines,
   loses,
-  startKernel,
   restart,
+  runKernel,
   sender,
+  startKernel,
 } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 
@@ -110,14 +111,13 @@ test('a receiver’s crash drops its buffered message but not the pending retran
 });
 
 test('retransmission gives up after 5 s without progress', () => {
-  const { kernel, watcher } = startKernel({
+  const { kernel, watcher } = runKernel(60_000_000, {
     sites: 2,
     fibres: [[0, 1, 1000]],
     inStreams: true,
     acts: [sender(1, 1000), idle],
     interventions: [loses(500, 0, true)],
   });
-  kernel.runUntil(60_000_000);
   const lost = watcher.lines.filter((line) => line.includes('lost'));
   // Retries at 0.2, 0.6, 1.4 and 3 s; the next would be at 6.2 s.
   expect(lost).toHaveLength(4);

@@ -5,17 +5,18 @@ import { Timers } from '../../src/engine/kernel/timers.ts';
 import { Replica } from '../../src/engine/kernel/replica.ts';
 import { FibreNetwork } from '../../src/engine/network/fibre-network.ts';
 import {
-  ScriptedClients,
   at,
   crash,
   cut,
   idle,
   lines,
-  startKernel,
-  scriptedProtocol,
   record,
   restart,
+  runKernel,
+  ScriptedClients,
+  scriptedProtocol,
   sender,
+  startKernel,
 } from './kernel-harness.ts';
 import type { ReplicaScript } from './kernel-harness.ts';
 import { forAll } from '../for-all.ts';
@@ -75,14 +76,13 @@ test('a client reply waits for the sync, like a message', () => {
     out.persist(record('r'));
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
   };
-  const { kernel, clients } = startKernel({
+  const { clients } = runKernel(10_000, {
     sites: 1,
     acts: [act],
     disk: DISK,
     clientSites: [0],
     interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 5 } }],
   });
-  kernel.runUntil(10_000);
   expect(clients.lines.at(-1)).toBe('620 0 hears ok  to 5');
 });
 
@@ -105,14 +105,13 @@ test('a persist without wait does not delay sends, and a crash before its sync l
       out.send(1, record('m'));
     },
   });
-  const { kernel, watcher } = startKernel({
+  const { kernel, watcher } = runKernel(10_000, {
     sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [act, idle],
     disk: DISK,
     interventions: [crash(599, 0)],
   });
-  kernel.runUntil(10_000);
   expect(watcher.lines).toContain('100 0 sends m to 1');
   expect(watcher.lines).toContain('599 0 crashes and loses 1');
   expect(kernel.replicas[0]!.journal).toEqual([]);
@@ -184,13 +183,12 @@ test('exactly the records covered by a completed sync survive a crash at any tim
         (_s, _i, out) => out.persist(record(`r${time}`), wait),
       ]),
     );
-    const { kernel } = startKernel({
+    const { kernel } = runKernel(20_000, {
       sites: 1,
       acts: [at(plan)],
       disk: DISK,
       interventions: [crash(crashAt, 0)],
     });
-    kernel.runUntil(20_000);
     // Model of group commit: a sync starts at the next record, or when the previous sync ends.
     let durable = 0;
     for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
@@ -325,8 +323,7 @@ test('postponing a timer adds no event to the queue', () => {
 
 test('timeouts are drawn across [min, max], independently per firing and per replica', () => {
   const act: ReplicaScript = (_state, _input, out) => out.setTimer('election', 150, 300);
-  const { kernel, watcher } = startKernel({ sites: 2, acts: [act, act], hostSites: [0, 1] });
-  kernel.runUntil(200_000);
+  const { watcher } = runKernel(200_000, { sites: 2, acts: [act, act], hostSites: [0, 1] });
   const times = [0, 1].map((slot) =>
     watcher.lines.filter((line) => line.includes(` ${slot} steps timeout`)).map(Number.parseFloat),
   );
@@ -341,7 +338,7 @@ test('timeouts are drawn across [min, max], independently per firing and per rep
 });
 
 test('interventions run in list order, before other events of the same microsecond', () => {
-  const { kernel, watcher, clients } = startKernel({
+  const { kernel, watcher, clients } = runKernel(150, {
     sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [sender(1, 100, 200), idle],
@@ -352,7 +349,6 @@ test('interventions run in list order, before other events of the same microseco
       crash(200, 0),
     ],
   });
-  kernel.runUntil(150);
   // An intervention added mid-run comes after the scenario's own interventions for the same time.
   kernel.intervene({ kind: 'invoke', at: 200, client: 0, act: { slot: 0, id: 2 } });
   kernel.intervene(restart(200, 0));
@@ -378,8 +374,7 @@ test('interventions run in list order, before other events of the same microseco
 });
 
 test('intervening in the past or starting twice throws', () => {
-  const { kernel } = startKernel({ sites: 1, acts: [idle] });
-  kernel.runUntil(100);
+  const { kernel } = runKernel(100, { sites: 1, acts: [idle] });
   expect(() => kernel.intervene(crash(100, 0))).toThrow(RangeError);
   expect(() => kernel.start()).toThrow('started already');
   expect(kernel.now).toBe(100);
@@ -387,13 +382,12 @@ test('intervening in the past or starting twice throws', () => {
 });
 
 test('a client’s timer fires at the requested time', () => {
-  const { kernel, clients } = startKernel({
+  const { kernel, clients } = runKernel(699, {
     sites: 1,
     acts: [idle],
     clientSites: [0],
     interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 0, at: 700 } }],
   });
-  kernel.runUntil(699);
   expect(clients.lines).toEqual(['100 0 acts']);
   kernel.runUntil(700);
   expect(clients.lines).toEqual(['100 0 acts', '700 alarm 0 of 0']);

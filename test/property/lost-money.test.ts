@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { outage, pay, SECOND } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 
@@ -11,14 +11,7 @@ const WRITE_ONE: Run['settings'] = [{ path: 'services.main.write', value: 1 }];
 
 const cut = (at: number, fibres: string[]): Intervention => ({ kind: 'cut', at, fibres });
 const heal = (at: number, fibres = FIBRES): Intervention => ({ kind: 'heal', at, fibres });
-const pay = (at: number, client: string, amount: number): Intervention => {
-  const change = { kind: 'pay', amount } as const;
-  return { kind: 'invoke', at, client, act: { kind: 'change', key: WALLET, change } };
-};
-const crashBriefly = (at: number, host: string): Intervention[] => [
-  { kind: 'crash', at, host },
-  { kind: 'restart', at: at + SECOND, host },
-];
+const crashBriefly = (at: number, host: string) => outage(host, at, at + SECOND);
 
 function played(planned: readonly Intervention[], settings: Run['settings'] = [], seed = 1) {
   const interventions = planned.toSorted((a, b) => a.at - b.at);

@@ -1,10 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { outage, runOf, SECOND, simulated } from '../engine/runs.ts';
 import { MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 
@@ -50,19 +48,17 @@ const dynamoRuns = fc
       { path: 'services.main.dynamo.stamp', value: rest.stamp },
       ...MUMBAI_FIBRES.map(({ id }) => ({ path: `fibres.${id}.loss`, value: loss })),
     ];
-    const interventions = crashes.flatMap(({ host, at }): Intervention[] => [
-      { kind: 'crash', at, host },
-      { kind: 'restart', at: at + 3 * SECOND, host },
-    ]);
+    const interventions = crashes.flatMap(({ host, at }): Intervention[] =>
+      outage(host, at, at + 3 * SECOND),
+    );
     const scenario = 'mumbai-island-cut';
-    return { scenario, mode, settings, seed, interventions, engineRevision: ENGINE_REVISION };
+    return runOf({ scenario, mode, settings, seed, interventions });
   });
 
 test('without clock skew or an injected bug, no violation is attributed to either', () => {
   let violations = 0;
   forAll(RUNS, dynamoRuns, (run) => {
-    const simulation = createSimulation(run);
-    simulation.runUntil(30 * SECOND);
+    const simulation = simulated(run, 30 * SECOND);
     const measures = simulation.measures();
     violations += measures.violations.length;
     for (const { cause } of measures.violations) expect(['skew', 'bug']).not.toContain(cause.kind);
@@ -72,23 +68,19 @@ test('without clock skew or an injected bug, no violation is attributed to eithe
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-test('a lost write held only by a fallback replica is attributed to a concurrent write, not skew', () => {
+/** An AP run with `n` copies and no read repair, in which `host` is down for as long as hints are kept. */
+function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
-    { path: 'services.main.dynamo.n', value: 4 },
+    { path: 'services.main.dynamo.n', value: n },
     { path: 'services.main.readRepair', value: 'off' },
     { path: 'services.main.dynamo.hintWindow', value: 3 * SECOND },
   ];
-  const crash = { kind: 'crash', at: 7_133_673, host: 'vashi' } as const;
-  const restart = { kind: 'restart', at: 10_133_673, host: 'vashi' } as const;
-  const simulation = createSimulation({
-    scenario: 'mumbai-island-cut',
-    mode: 'ap',
-    settings,
-    seed: 40_974,
-    interventions: [crash, restart],
-    engineRevision: ENGINE_REVISION,
-  });
-  simulation.runUntil(11 * SECOND);
+  const interventions = outage(host, at, at + 3 * SECOND);
+  return runOf({ scenario: 'mumbai-island-cut', mode: 'ap', settings, seed, interventions });
+}
+
+test('a lost write held only by a fallback replica is attributed to a concurrent write, not skew', () => {
+  const simulation = simulated(oneCrash(4, 40_974, 'vashi', 7_133_673), 11 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 10_192_923);
   expect(lost).toMatchObject({ key: 'wallet-2', data: 19_728, cause: 'concurrent-lww' });
   const winner = simulation.operation(lost!.replacedBy)!;
@@ -97,23 +89,7 @@ test('a lost write held only by a fallback replica is attributed to a concurrent
 });
 
 test('a stale read served from a fallback replica’s old hint is attributed to the owner’s crash, not to skew', () => {
-  const settings = [
-    { path: 'services.main.dynamo.n', value: 2 },
-    { path: 'services.main.readRepair', value: 'off' },
-    { path: 'services.main.dynamo.hintWindow', value: 3 * SECOND },
-  ];
-  const simulation = createSimulation({
-    scenario: 'mumbai-island-cut',
-    mode: 'ap',
-    settings,
-    seed: 97_325,
-    interventions: [
-      { kind: 'crash', at: 13_169_549, host: 'vashi' },
-      { kind: 'restart', at: 16_169_549, host: 'vashi' },
-    ],
-    engineRevision: ENGINE_REVISION,
-  });
-  simulation.runUntil(17 * SECOND);
+  const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
   // The key's owner was down, which is why a fallback replica held the write.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
@@ -122,22 +98,7 @@ test('a stale read served from a fallback replica’s old hint is attributed to 
 });
 
 test('a write rejected on arrival is reported as replaced by the concurrent write that beat it', () => {
-  const simulation = createSimulation({
-    scenario: 'mumbai-island-cut',
-    mode: 'ap',
-    settings: [
-      { path: 'services.main.dynamo.n', value: 2 },
-      { path: 'services.main.readRepair', value: 'off' },
-      { path: 'services.main.dynamo.hintWindow', value: 3 * SECOND },
-    ],
-    seed: 1,
-    interventions: [
-      { kind: 'crash', at: 24_884_552, host: 'andheri' },
-      { kind: 'restart', at: 27_884_552, host: 'andheri' },
-    ],
-    engineRevision: ENGINE_REVISION,
-  });
-  simulation.runUntil(29 * SECOND);
+  const simulation = simulated(oneCrash(2, 1, 'andheri', 24_884_552), 29 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 28_344_940);
   expect(lost).toMatchObject({ data: 19_955, cause: 'concurrent-lww' });
   const [winner, write] = [lost!.replacedBy, lost!.version].map((id) => simulation.operation(id));
@@ -145,7 +106,7 @@ test('a write rejected on arrival is reported as replaced by the concurrent writ
 });
 
 test('violations are attributed to skew when a clock is an hour ahead', () => {
-  const run: Run = {
+  const run: Run = runOf({
     scenario: {
       ...mumbaiIslandCut,
       timeline: [],
@@ -155,12 +116,8 @@ test('violations are attributed to skew when a clock is an hour ahead', () => {
     },
     mode: 'ap',
     settings: [{ path: 'services.main.dynamo.stamp', value: 'client' }],
-    seed: 7,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
-  const simulation = createSimulation(run);
-  simulation.runUntil(10 * SECOND);
+  });
+  const simulation = simulated(run, 10 * SECOND);
   const kinds = simulation.measures().violations.map(({ cause }) => cause.kind);
   expect(kinds).toContain('skew');
   expect(kinds).not.toContain('bug');

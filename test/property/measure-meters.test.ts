@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { check, outage, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
 import { ExactQuantiles } from '../../src/engine/measure/quantiles.ts';
@@ -12,7 +12,6 @@ import type { OperationId, Request } from '../../src/engine/model.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Mode } from '../../src/engine/scenario/types.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 
 test('incremental quantiles match a sorted array, also in an independent clone', () => {
@@ -65,10 +64,7 @@ class Witness implements Observer {
   }
 }
 
-const CRASH: Intervention[] = [
-  { kind: 'crash', at: 15 * SECOND, host: 'bkc' },
-  { kind: 'restart', at: 22 * SECOND, host: 'bkc' },
-];
+const CRASH: Intervention[] = outage('bkc', 15 * SECOND, 22 * SECOND);
 
 function watched(mode: Mode): {
   simulation: Simulation;
@@ -76,14 +72,7 @@ function watched(mode: Mode): {
 } {
   let simulation: Simulation | null = null;
   let witness!: Witness;
-  const run = {
-    scenario: 'mumbai-island-cut',
-    mode,
-    settings: [],
-    seed: 9,
-    interventions: CRASH,
-    engineRevision: ENGINE_REVISION,
-  };
+  const run = runOf({ scenario: 'mumbai-island-cut', mode, seed: 9, interventions: CRASH });
   simulation = createSimulation(run, {
     observers: (replicas) => {
       // The callback can run before `simulation` is assigned; nothing is cut at time 0.
@@ -184,13 +173,6 @@ function recountDivergence({ replicas, scenario }: Simulation): unknown {
   return { replicas: behind.size, keys: differing.length, differing };
 }
 
-const invoke = (at: number, act: (Intervention & { kind: 'invoke' })['act']): Intervention => ({
-  kind: 'invoke',
-  at,
-  client: 'asha',
-  act,
-});
-
 test('a partition causes divergence and pending hints, and the hints drain after the heal', () => {
   const { simulation } = watched('ap');
   simulation.runUntil(14 * SECOND);
@@ -226,8 +208,7 @@ test.each(['cp', 'ap'] as const)(
     }
     expect(samples.list.some(({ behind }) => behind > 0)).toBe(true);
     halting.runUntil(41 * SECOND);
-    const bare = createSimulation(straight.run, { measured: false });
-    bare.runUntil(41 * SECOND);
+    const bare = simulated(straight.run, 41 * SECOND, { measured: false });
     expect([halting.traceHash(), bare.traceHash()]).toEqual([
       straight.traceHash(),
       straight.traceHash(),
@@ -257,25 +238,20 @@ test('samples stay bounded in number and evenly spaced, also in an independent c
 
 test('the first session guarantee violation is retained as evidence', () => {
   // A client pays, then moves to a replica that cannot receive the payment.
-  const run = {
-    scenario: 'mumbai',
+  const run = runOf({
     mode: 'ap' as const,
-    settings: [],
-    seed: 7,
     interventions: [
       { kind: 'block', at: 1_600_000, pairs: [['nariman-point', 'bkc'] as const] },
       { kind: 'block', at: 1_600_001, pairs: [['worli', 'bkc'] as const] },
       { kind: 'block', at: 1_600_002, pairs: [['andheri', 'bkc'] as const] },
       { kind: 'block', at: 1_600_003, pairs: [['vashi', 'bkc'] as const] },
-      invoke(2_600_000, { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } }),
+      pay(2_600_000, 'asha', 100),
       { kind: 'move', at: 4_000_000, client: 'asha', host: 'bkc' },
-      invoke(4_500_000, { kind: 'check', key: 'wallet' }),
-      invoke(5_500_000, { kind: 'check', key: 'wallet' }),
+      check(4_500_000, 'asha'),
+      check(5_500_000, 'asha'),
     ] as Intervention[],
-    engineRevision: ENGINE_REVISION,
-  };
-  const simulation = createSimulation(run);
-  simulation.runUntil(7 * SECOND);
+  });
+  const simulation = simulated(run, 7 * SECOND);
   const [paid, firstRead] = simulation.history;
   const status = simulation.session(0)['read-your-writes'];
   expect(status).toMatchObject({ verdict: 'violated', violations: 2 });

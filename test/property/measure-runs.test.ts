@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { outage, partition, runOf, SECOND } from '../engine/runs.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { StalenessMeter } from '../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -9,15 +9,10 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
+import type { Mode } from '../../src/engine/index.ts';
 
-const base = (mode: NonNullable<Run['mode']>, seed: number): Run => ({
-  scenario: 'mumbai-island-cut',
-  mode,
-  settings: [],
-  seed,
-  interventions: [],
-  engineRevision: 1,
-});
+const base = (mode: NonNullable<Run['mode']>, seed: number): Run =>
+  runOf({ scenario: 'mumbai-island-cut', mode, seed });
 const { scenario } = createSimulation(base('cp', 1));
 const fibres = scenario.fibres.map(({ id }) => id);
 const hosts = scenario.hosts.map(({ id }) => id);
@@ -26,16 +21,10 @@ const moment = fc.integer({ min: SECOND / 2, max: 7 * SECOND });
 const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
   fc
     .record({ at: moment, last: moment, some: fc.subarray(fibres, { minLength: 1 }) })
-    .map(({ at, last, some }): Intervention[] => [
-      { kind: 'cut', at, fibres: some },
-      { kind: 'heal', at: at + last, fibres: some },
-    ]),
+    .map(({ at, last, some }): Intervention[] => partition(some, at, at + last)),
   fc
     .record({ at: moment, last: moment, host: fc.constantFrom(...hosts) })
-    .map(({ at, last, host }): Intervention[] => [
-      { kind: 'crash', at, host },
-      { kind: 'restart', at: at + last, host },
-    ]),
+    .map(({ at, last, host }): Intervention[] => outage(host, at, at + last)),
 );
 const runs = fc.record({
   mode: fc.constantFrom('cp' as const, 'ap' as const, 'tunable' as const),
@@ -43,15 +32,7 @@ const runs = fc.record({
   faults: fc.array(fault, { maxLength: 3 }),
 });
 
-function begin({
-  mode,
-  seed,
-  faults,
-}: {
-  mode: 'cp' | 'ap' | 'tunable';
-  seed: number;
-  faults: Intervention[][];
-}) {
+function begin({ mode, seed, faults }: { mode: Mode; seed: number; faults: Intervention[][] }) {
   const interventions = faults.flat().sort((a, b) => a.at - b.at);
   return createSimulation({ ...base(mode, seed), interventions });
 }
@@ -171,10 +152,7 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
     const run = base('ap', seed);
     const simulation = createSimulation({
       ...run,
-      interventions: [
-        { kind: 'cut', at: SECOND, fibres: scenario.cuts[0]!.fibres },
-        { kind: 'heal', at: 4 * SECOND, fibres: scenario.cuts[0]!.fibres },
-      ],
+      interventions: partition(scenario.cuts[0]!.fibres, SECOND, 4 * SECOND),
     });
     simulation.runUntil(4.5 * SECOND);
     while (!simulation.measures().agree) simulation.runUntil(simulation.nextAt());

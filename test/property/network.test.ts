@@ -2,13 +2,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Flight } from '../../src/engine/kernel/ports.ts';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
-import { crash, cut, heal, idle, startKernel, sender } from './kernel-harness.ts';
+import { crash, cut, heal, idle, runKernel, sender, startKernel } from './kernel-harness.ts';
 import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 import { forAll } from '../for-all.ts';
 
 function fates(setup: KernelSetup): Record<string, string> {
-  const { kernel, watcher } = startKernel(setup);
-  kernel.runUntil(10_000_000);
+  const { watcher } = runKernel(10_000_000, setup);
   const fate = ({ kind, fate, death, dueAt }: Flight): [string, string] => [
     kind,
     death
@@ -51,8 +50,7 @@ const triangle = (
 });
 
 test('a message takes the shortest route and records when it enters and exits each link', () => {
-  const { kernel, watcher } = startKernel(line([100], []));
-  kernel.runUntil(1500);
+  const { kernel, watcher } = runKernel(1500, line([100], []));
   expect(kernel.flights(0)[0]).toMatchObject({ sentAt: 100, dueAt: 2100, fate: 'flying' });
   expect(kernel.flights(0)[0]!.route).toEqual([
     { fibre: 0, forward: true, enter: 100, exit: 1100 },
@@ -65,8 +63,7 @@ test('a message takes the shortest route and records when it enters and exits ea
 });
 
 test('a message costs one queued event, however many links it crosses', () => {
-  const { kernel } = startKernel(line([100], []));
-  kernel.runUntil(99);
+  const { kernel } = runKernel(99, line([100], []));
   const before = kernel.events;
   kernel.runUntil(10_000);
   // One event for the sending timer and one for the arrival.
@@ -209,8 +206,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
       [1, 2, 1000, 0.2],
     ],
   };
-  const { kernel, watcher } = startKernel(setup);
-  kernel.runUntil(10_000_000);
+  const { kernel, watcher } = runKernel(10_000_000, setup);
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
@@ -233,13 +229,12 @@ test('a request to a remote replica and its reply cross the client’s access li
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
   };
-  const { kernel, watcher, clients } = startKernel({
+  const { watcher, clients } = runKernel(10_000, {
     ...line([], []),
     acts: [idle, idle, answer],
     clientSites: [0],
     interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 2, id: 77 } }],
   });
-  kernel.runUntil(10_000);
   expect(clients.lines).toEqual(['100 0 acts', '4120 0 hears ok  to 77']);
   expect(watcher.flights).toMatchObject([
     { from: -1, to: 2, kind: 'request', messageClass: 'request', serves: 77 },
@@ -263,12 +258,11 @@ test('a request to a remote replica and its reply cross the client’s access li
 });
 
 test('a request to a crashed replica fails with replica-down', () => {
-  const { kernel, clients, watcher } = startKernel({
+  const { clients, watcher } = runKernel(10_000, {
     ...line([], []),
     clientSites: [0],
     interventions: [crash(50, 0), { kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 77 } }],
   });
-  kernel.runUntil(10_000);
   expect(clients.lines).toEqual(['100 0 acts', '120 0 hears failed replica-down to 77']);
   expect(watcher.lines).toContain('110 request dies of down on -1 at -1');
 });
@@ -288,8 +282,7 @@ test('kernel.cuts reports the cut position of each link', () => {
 });
 
 test('kernel.flights includes messages dropped within the given time window', () => {
-  const { kernel } = startKernel(line([100], [cut(600, 0)]));
-  kernel.runUntil(1000);
+  const { kernel } = runKernel(1000, line([100], [cut(600, 0)]));
   expect(kernel.flights(400).map(({ fate }) => fate)).toEqual(['died']);
   expect(kernel.flights(399)).toEqual([]);
 });
@@ -376,14 +369,13 @@ test('on random networks with random cuts, every message is delivered or dropped
     const interventions = changes.map(([at, fibre, down, where]) =>
       down ? cut(at, fibre % fibres.length, where) : heal(at, fibre % fibres.length),
     );
-    const { kernel, watcher } = startKernel({
+    const { kernel, watcher } = runKernel(10_000_000, {
       sites: 5,
       fibres,
       detectionDelay: delay,
       acts,
       interventions,
     });
-    kernel.runUntil(10_000_000);
     const { sent, delivered, lost } = kernel.messages;
     expect([sent, delivered + lost, kernel.flights(0).length]).toEqual([100, 100, 0]);
     for (const { route, sentAt, dueAt, death, to, from } of watcher.flights) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { resolveScenario } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
@@ -18,6 +18,7 @@ import { removeEntity } from '../../src/store/editor/edits.ts';
 import { withName } from '../../src/store/editor/names.ts';
 import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
 import type { OpenResult } from '../../src/store/persistence/documents.ts';
+import { simulated } from '../engine/runs.ts';
 
 const FILE = readFileSync(
   new URL('../../src/engine/systems/cricket.json', import.meta.url),
@@ -45,8 +46,7 @@ test('the example case study file round-trips as a run file, a draft and a link'
 test('the case study data embedded in a scenario does not affect the simulation', () => {
   const { system: _, ...plain } = RUN.scenario as Scenario;
   const [carrying, bare] = [RUN, firstRun(plain)].map((run) => {
-    const simulation = createSimulation(run);
-    simulation.runUntil(5_000_000);
+    const simulation = simulated(run, 5_000_000);
     return simulation.traceHash();
   });
   expect(carrying).toBe(bare);

@@ -12,6 +12,7 @@ import { BRANCHES_MAX, COMPARED_MAX } from '../../src/share/others.ts';
 import { LINK_LENGTH_MAX, LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 import type { LinkContent } from '../../src/share/link.ts';
 import { forAll } from '../for-all.ts';
+import { pay, runOf, valueOf } from '../engine/runs.ts';
 
 const mumbai = builtIn('mumbai')!;
 const fibres = mumbai.fibres.map((fibre) => fibre.id);
@@ -178,11 +179,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
   }),
 );
 
-function encoded(value: LinkContent): string {
-  const fragment = encodeLink(value);
-  if (!fragment.ok) throw new Error(`${fragment.problem.kind} at ${fragment.problem.field}`);
-  return fragment.value;
-}
+const encoded = (value: LinkContent): string => valueOf(encodeLink(value));
 
 /** A large but realistic link: `count` interventions, alternating three-link cuts and payments. */
 function busy(count: number): LinkContent {
@@ -194,23 +191,11 @@ function busy(count: number): LinkContent {
           fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
           where: [417 + i, 268 + i, 731 - i],
         }
-      : {
-          kind: 'invoke',
-          at: 3_141_593 * (i + 1) + 271_828,
-          client: 'asha',
-          act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } },
-        },
+      : pay(3_141_593 * (i + 1) + 271_828, 'asha', 400),
   );
   return {
     ...LINK_DEFAULTS,
-    run: {
-      scenario: 'mumbai',
-      mode: 'tunable',
-      settings: [],
-      seed: 3_735_928_559,
-      interventions,
-      engineRevision: ENGINE_REVISION,
-    },
+    run: runOf({ mode: 'tunable', seed: 3_735_928_559, interventions }),
     playhead: 48_123_457,
     prefixHash: 4_023_233_417,
     firstContradiction: 14_312_907,

@@ -4,8 +4,7 @@
  * `periodic` it loses some and must report each with its cause.
  */
 import { expect, test, vi } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
-import { createSimulation } from '../../src/engine/index.ts';
+import { outage, SECOND, simulated } from '../engine/runs.ts';
 import type {
   ClientSettings,
   Flight,
@@ -20,6 +19,7 @@ import { uniformInteger, KeyedRandom, purpose } from '../../src/engine/kernel/ra
 import { ordinalOf } from '../../src/engine/model.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { clientAt, openLoop } from '../engine/scenarios.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -33,25 +33,17 @@ const CRASH = purpose('test/crash');
 /** Each client is the only writer of its key, so its last write must survive. */
 function client(index: number): ClientSettings {
   const { id, site } = mumbai.hosts[index]!;
-  return {
+  return clientAt(site, {
     id: `writer-${index}`,
-    site,
-    service: 'main',
     host: id,
-    access: { kind: 'constant', micros: 1000 },
     deadline: 200_000,
-    workload: {
-      kind: 'open-loop',
-      gapMin: 220_000,
-      gapMax: 320_000,
+    workload: openLoop(220_000, 320_000, {
       start: SECOND,
       end: 10 * SECOND,
       keys: [KEYS[index]!],
-      readShare: 0,
-      payMin: 1,
       payMax: 3,
-    },
-  };
+    }),
+  });
 }
 
 /** Four crashes per run, each of a random set of hosts at a random time, with a quick restart. */
@@ -64,10 +56,7 @@ function crashes(seed: number): Intervention[] {
     const back = at + uniformInteger(20_000, 700_000, draw(crash, 1));
     const power = draw(crash, 2) < 0.4;
     const hosts = mumbai.hosts.filter((_host, i) => power || draw(crash, 3 + i) < 0.4);
-    return hosts.flatMap(({ id: host }): Intervention[] => [
-      { kind: 'crash', at, host },
-      { kind: 'restart', at: back, host },
-    ]);
+    return hosts.flatMap(({ id: host }): Intervention[] => outage(host, at, back));
   }).flat();
 }
 
@@ -95,9 +84,7 @@ function scenario(mode: 'cp' | 'ap', commitLog: 'batch' | 'periodic' = 'batch'):
 function crashed(whole: Scenario, seed: number, observers: readonly Observer[] = []): Simulation {
   const interventions = crashes(seed).toSorted((a, b) => a.at - b.at);
   const run: Run = { scenario: whole, settings: [], seed, interventions, engineRevision: 1 };
-  const simulation = createSimulation(run, { observers: () => observers });
-  simulation.runUntil(END);
-  return simulation;
+  return simulated(run, END, { observers: () => observers });
 }
 
 const acknowledged = ({ history }: Simulation): OperationRecord[] =>

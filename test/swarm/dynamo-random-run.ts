@@ -2,14 +2,12 @@
  * A random Dynamo run on the Mumbai topology. The seed picks consistency levels, read repair, disks, loss, cuts
  * and crashes. At REPAIRED_AT all faults heal and clients stop, leaving time to converge.
  */
-import { SECOND } from '../engine/runs.ts';
+import { runOf, SECOND, simulated } from '../engine/runs.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
-import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Scenario } from '../../src/engine/scenario/types.ts';
 
 const MS = 1000;
@@ -81,10 +79,7 @@ export function runRandomDynamo(seed: number, knobs: Knobs): Simulation {
     })),
     timeline: faults(random, knobs),
   };
-  const run = { scenario, settings: [], seed, interventions: [], engineRevision: ENGINE_REVISION };
-  const simulation = createSimulation(run);
-  simulation.runUntil(END);
-  return simulation;
+  return simulated(runOf({ scenario, seed }), END);
 }
 
 export function states(simulation: Simulation): DynamoState[] {

@@ -4,10 +4,10 @@
  */
 import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { ClientRequest } from '../../src/engine/scenario/types.ts';
+import { runOf, simulated } from '../engine/runs.ts';
 
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
@@ -20,18 +20,7 @@ const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
 
-function start(seed: number): Simulation {
-  const run = { scenario: 'mumbai', mode: 'cp', settings: [], interventions: [] } as const;
-  const simulation = createSimulation({
-    ...run,
-    settings: [],
-    interventions: [],
-    seed,
-    engineRevision: 1,
-  });
-  simulation.runUntil(3000 * MS);
-  return simulation;
-}
+const start = (seed: number): Simulation => simulated(runOf({ mode: 'cp', seed }), 3000 * MS);
 
 function leaders(simulation: Simulation): number[] {
   return simulation.replicas

@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun, scenarioProblems } from '../../src/engine/scenario/schema.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 import { BUGS } from '../../src/engine/swarm/bugs.ts';
@@ -15,6 +14,7 @@ import {
   shrinkFailure,
   trySeed,
 } from '../../src/engine/swarm/swarm.ts';
+import { simulated } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
@@ -96,8 +96,7 @@ test('random SERIAL runs are valid, contended, and still have clients after the 
     expect(scenarioProblems(run.scenario)).toEqual([]);
     const names = applicableProperties(run.scenario).promises.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
-    const simulation = createSimulation(run);
-    simulation.runUntil(run.scenario.duration);
+    const simulation = simulated(run, run.scenario.duration);
     expect(simulation.history.at(-1)!.invokedAt).toBeGreaterThan(RECOVERED_AT);
     for (const { happening } of simulation.chronicle) seen.add(happening.kind);
   }
@@ -200,8 +199,7 @@ test('the evidence of a duplicated payment names a replica whose balance is too 
   if (evidence?.kind !== 'taken-twice') throw new Error('nothing was taken twice');
   const { host, key, held, right } = evidence;
   expect(held).toBeLessThan(right);
-  const simulation = createSimulation(caught!.run);
-  simulation.runUntil(at);
+  const simulation = simulated(caught!.run, at);
   const slot = simulation.replicas.findIndex(
     (replica) => simulation.scenario.hosts[replica.host]!.id === host,
   );

@@ -3,12 +3,12 @@
  * bugs even though no client retries.
  */
 import { expect, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import { CALM } from '../../src/engine/swarm/bug.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
+import { simulated } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
@@ -18,8 +18,7 @@ const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 test(`${SEEDS} random runs with 200 single-message faults each violate no property`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
-  const simulation = createSimulation(drawRun(1, MESSAGE_FAULTS));
-  simulation.runUntil(45_000_000);
+  const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
   // Many of the 200 faults target messages that this run never sends. Check that more than 30 take effect.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });

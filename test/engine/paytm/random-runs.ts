@@ -1,15 +1,14 @@
 import * as fc from 'fast-check';
 import { KINDS } from '../../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
-import { ENGINE_REVISION } from '../../../src/engine/index.ts';
 import type { Intervention, Run, Scenario, Simulation } from '../../../src/engine/index.ts';
 import { composeSimulation } from '../../../src/engine/scenario/compose.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
-import { resolveScenario } from '../../../src/engine/scenario/settings.ts';
 import type { KeySettings, ServiceSettings } from '../../../src/engine/scenario/types.ts';
 import '../../seeded.ts';
-import { ms } from '../runs.ts';
+import { ms, resolved, runOf } from '../runs.ts';
+import { clientAt, constant, scenarioFrom } from '../scenarios.ts';
 
 export const IS_PROOF = process.env['PROVE'] !== undefined;
 export const CITIES = ['a', 'b', 'c'];
@@ -111,11 +110,9 @@ export const neft = (balance = BALANCE): Services =>
 
 export function threeCityScenario(services: Services): Scenario {
   const asked = Object.entries(services).filter(([id]) => id !== 'cards' && id !== 'neft');
-  return {
-    version: 1,
+  return scenarioFrom({
     name: 'small',
     duration: ms(60_000),
-    detectionDelay: ms(200),
     sites: CITIES.map((id, i) => ({ id, lon: 73 + i, lat: 19 + (i % 2) })),
     fibres: CABLES.map((id) => ({
       id,
@@ -123,36 +120,24 @@ export function threeCityScenario(services: Services): Scenario {
       b: id[1]!,
       latency: { kind: 'uniform', min: ms(5), max: ms(40) },
     })),
-    hosts: CITIES.map((id) => ({ id, site: id })),
     services,
     clients: asked.flatMap(([service, { hosts, initial }]) =>
-      hosts.map((host) => ({
-        id: hosts.length > 1 ? `${service}-${host}` : service,
-        site: host,
-        service,
-        host,
-        access: { kind: 'constant', micros: ms(1) },
-        deadline: ms(3000),
-        key: Object.keys(initial)[0]!,
-      })),
+      hosts.map((host) =>
+        clientAt(host, {
+          id: hosts.length > 1 ? `${service}-${host}` : service,
+          service,
+          deadline: ms(3000),
+          key: Object.keys(initial)[0]!,
+        }),
+      ),
     ),
-    cuts: [],
-    timeline: [],
-  };
+  });
 }
 
 export function started(scenario: Scenario, seed = 1, kinds: Kinds = {}): Simulation {
-  const run: Run = {
-    scenario,
-    settings: [],
-    seed,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
-  const resolved = resolveScenario(run);
-  if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
+  const run: Run = runOf({ scenario, seed });
   const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, ...kinds }) };
-  return composeSimulation(run, resolved.value, parts, { measured: false });
+  return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 
 /** Starts a run with the plan's faults, in which every client pays Rs 20 to 150 repeatedly until CALM. */
@@ -182,9 +167,7 @@ export function startWithFaults(
     ...base,
     transport,
     fibres: base.fibres.map((fibre) => ({ ...fibre, loss })),
-    hosts: base.hosts.map((host) =>
-      disk > 0 ? { ...host, disk: { kind: 'constant', micros: ms(disk) } } : host,
-    ),
+    hosts: base.hosts.map((host) => (disk > 0 ? { ...host, disk: constant(ms(disk)) } : host)),
     clients: base.clients.map((client) => {
       // Longer gaps for cards, because a terminal takes 2 s to decide.
       const [gapMin, gapMax] = client.service.startsWith('cards') ? [1500, 2800] : [200, 1200];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { composeSimulation, overall, resolveScenario } from '../../../src/engine/index.ts';
+import { composeSimulation, overall } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
 import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
 import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
@@ -7,7 +7,7 @@ import type { FullEngineParts } from '../../../src/engine/scenario/plain-parts.t
 import { groupsIn } from '../../../src/worker/shared/groups.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../worker/opening-run.ts';
-import { ISLAND, check, ms, pay, runOf } from '../runs.ts';
+import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
 /** The toy protocol takes the place of AP, because scenarios can name only the modes in modes.ts. */
@@ -18,17 +18,8 @@ const parts: FullEngineParts = {
   rules: { ...MODE_PRESETS, [HOME]: HOME_MODES.home },
 };
 
-function composed(run: Run): Simulation {
-  const resolved = resolveScenario({ ...run, mode: HOME });
-  if (!resolved.ok) throw new Error('the stage does not resolve');
-  return composeSimulation(run, resolved.value, parts);
-}
-const to = (mode: Mode, at: number): Intervention => ({
-  kind: 'switch',
-  at,
-  service: 'main',
-  mode,
-});
+const composed = (run: Run): Simulation =>
+  composeSimulation(run, resolved({ ...run, mode: HOME }), parts);
 
 test('a custom protocol serves payments from any client and is checked like a built-in one', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100), pay(ms(2000), 'ravi', 50)] });
@@ -61,9 +52,9 @@ test.each(['cp', 'tunable'] as const)(
     const run = runOf({
       interventions: [
         pay(ms(1000), 'asha', 100),
-        to(other, ms(3000)),
+        switchTo(other, ms(3000)),
         pay(ms(5000), 'asha', 10),
-        to(HOME, ms(7000)),
+        switchTo(HOME, ms(7000)),
         pay(ms(9000), 'asha', 1),
       ],
     });

@@ -1,20 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { composeSimulation, resolveScenario } from '../../../src/engine/index.ts';
+import { composeSimulation } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../worker/opening-run.ts';
-import { check, ms, pay, runOf } from '../runs.ts';
+import { check, ms, pay, resolved, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
 
 /** The toy data type takes the place of `wallet`, because scenarios can name only the built-in types. */
 const parts = { ...fullEngineParts, kindsOf: kindsAmong({ wallet: notes }) };
 
 function composed(run: Run): Simulation {
-  const resolved = resolveScenario(run);
-  if (!resolved.ok) throw new Error('the stage does not resolve');
-  const scenario = resolved.value;
+  const scenario = resolved(run);
   scenario.services['main']!.keys = { wallet: { kind: 'wallet' } };
   return composeSimulation(run, scenario, parts);
 }

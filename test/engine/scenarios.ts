@@ -1,0 +1,42 @@
+/** Builders for the parts of a scenario, with defaults for what most tests do not care about. */
+import type { ClientSettings, Scenario, Workload } from '../../src/engine/scenario/types.ts';
+import { ms, SECOND } from './runs.ts';
+
+export const constant = (micros: number) => ({ kind: 'constant', micros }) as const;
+
+type Essentials = Pick<Scenario, 'name' | 'duration' | 'sites' | 'fibres' | 'services'>;
+
+/** By default each site has one host of the same name, and there are no clients or faults. */
+export const scenarioFrom = (parts: Essentials & Partial<Scenario>): Scenario => ({
+  version: 1,
+  detectionDelay: ms(200),
+  hosts: parts.sites.map(({ id }) => ({ id, site: id })),
+  clients: [],
+  cuts: [],
+  timeline: [],
+  ...parts,
+});
+
+/** A client of the service `main`, 1 ms from the host that is named after its site. */
+export const clientAt = (site: string, more: Partial<ClientSettings> = {}): ClientSettings => ({
+  id: site,
+  site,
+  service: 'main',
+  host: site,
+  access: constant(ms(1)),
+  deadline: SECOND,
+  ...more,
+});
+
+/** By default, pays one rupee at a time from `wallet` and never reads. */
+export const openLoop = (gapMin: number, gapMax: number, more: Partial<Workload>): Workload => ({
+  kind: 'open-loop',
+  gapMin,
+  gapMax,
+  start: 0,
+  keys: ['wallet'],
+  readShare: 0,
+  payMin: 1,
+  payMax: 1,
+  ...more,
+});
