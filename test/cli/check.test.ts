@@ -1,19 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { check } from '../../src/cli/check.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { command } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-let folder = '';
-beforeAll(() => (folder = mkdtempSync(join(tmpdir(), 'cap-local-check-'))));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-const put = (name: string, text: string): string => {
-  writeFileSync(join(folder, name), text);
-  return join(folder, name);
-};
+const { folder, put } = scratchFolder();
 
 interface Checked {
   readonly code: number;

@@ -1,14 +1,13 @@
 /** Runs `decide` in a child process, because its worker threads need the built bundle. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { command } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-decide-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { folder } = scratchFolder();
 
 const [FORMULA, MARKUP] = ['=1+1', '<img src=x>, "B"'];
 const table = join(folder, 'table.tsv');

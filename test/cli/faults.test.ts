@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';
 import { command } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-faults-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { folder } = scratchFolder();
 
 const scenario: Scenario = {
   ...mumbai,

@@ -1,25 +1,18 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
+import { scratchFolder } from './scratch.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-print-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { put } = scratchFolder();
 
 const output = async (...argv: string[]) => (await simulate(argv)) as CommandResult;
 const report = async (...argv: string[]): Promise<RunReport> =>
   JSON.parse((await output(...argv, '--until', '1.5s', '--json')).text);
 
-function saved(text: string): string {
-  const file = join(folder, 'saved.json');
-  writeFileSync(file, text);
-  return file;
-}
+const saved = (text: string): string => put('saved.json', text);
 
 const strategiesOf = (name: string): string[] => Object.keys(builtIn(name)!.strategies ?? {});
 

@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
@@ -12,18 +9,9 @@ import { runFileText } from '../../src/store/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 import { smallDraft } from '../../src/store/editor/draft.ts';
 import { command } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'cap-local-saved-'));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-function put(name: string, data: unknown): string {
-  const file = join(folder, name);
-  writeFileSync(file, typeof data === 'string' ? data : JSON.stringify(data, null, 1));
-  return file;
-}
+const { put } = scratchFolder();
 
 async function simulateJson(...options: string[]) {
   const { text, code, complaint } = (await simulate([...options, '--json'])) as CommandResult;

@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { systems } from '../../src/cli/systems.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/share/link.ts';
+import { scratchFolder } from './scratch.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { folder } = scratchFolder();
 
 /** Long enough for some requests to succeed. Most systems have answered some within 5 s. */
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };

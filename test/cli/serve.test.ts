@@ -1,8 +1,7 @@
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { Server, request } from 'node:http';
 import type { IncomingMessage } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
@@ -16,8 +15,9 @@ import { serveCommand } from '../../src/cli/serve.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { CLASSROOM, HAS_SECOND_LOOPBACK, interfacesOf } from './interfaces.ts';
 import { occupyPort } from './shell.ts';
+import { scratchFolder } from './scratch.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-serve-'));
+const { folder } = scratchFolder();
 const dist = join(folder, 'dist');
 const FILES = [
   'index.html',

@@ -1,26 +1,14 @@
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN } from '../../src/engine/index.ts';
 import { command, commandJson, root } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-let folder = '';
-beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'cap-local-cli-'));
-  await command(['simulate', '--list']);
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { folder } = scratchFolder();
+beforeAll(() => command(['simulate', '--list']));
 
 const CUT = ['simulate', 'mumbai-island-cut'];
 const timeless = (report: RunReport): RunReport => ({ ...report, wallMs: 0 });

@@ -1,8 +1,6 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN_SYSTEMS, loadText, systemOf } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
@@ -11,15 +9,11 @@ import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { systemText } from '../../src/scenario-io/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { command, commandJson } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { put } = scratchFolder();
 
-function saved(text: string): string {
-  const path = join(folder, 'system.json');
-  writeFileSync(path, text);
-  return path;
-}
+const saved = (text: string): string => put('system.json', text);
 
 const TEXT = await loadText('trains', 'en');
 

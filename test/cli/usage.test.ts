@@ -1,27 +1,18 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { bench } from '../../src/cli/bench/index.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { command, root } from './command.ts';
+import { scratchFolder } from './scratch.ts';
 
-let folder = '';
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'cap-local-usage-'));
-  const put = (name: string, text: string): void => writeFileSync(join(folder, name), text);
-  put('text.json', 'Asha pays Rs 400');
-  put('array.json', '[]');
-  put('deep.json', `${'['.repeat(200_000)}${']'.repeat(200_000)}`);
-  put('large.json', ' '.repeat(1_000_001));
-  put('host.json', JSON.stringify({ ...mumbai, hosts: mumbai.hosts.slice(1) }));
-  put('extra.json', JSON.stringify({ ...mumbai, colour: 'red' }));
-});
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { folder, put } = scratchFolder();
+put('text.json', 'Asha pays Rs 400');
+put('array.json', '[]');
+put('deep.json', `${'['.repeat(200_000)}${']'.repeat(200_000)}`);
+put('large.json', ' '.repeat(1_000_001));
+put('host.json', JSON.stringify({ ...mumbai, hosts: mumbai.hosts.slice(1) }));
+put('extra.json', JSON.stringify({ ...mumbai, colour: 'red' }));
 
 async function refusal(result: Promise<unknown>): Promise<string> {
   try {

@@ -4,13 +4,8 @@ import { RegisterChecker } from '../../src/engine/checker/register.ts';
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 import type { Violation } from '../../src/engine/checker/verdict.ts';
 import { linearizable } from '../property/checker-oracle.ts';
-
-type Row = readonly [
-  process: number,
-  type: HistoryEvent['type'],
-  f: HistoryEvent['f'],
-  value: number | readonly [number, number] | null,
-];
+import { didRead, didUpdate, didWrite } from '../property/history-rows.ts';
+import type { Row } from '../property/history-rows.ts';
 
 /**
  * Converts recorded-file rows to events. Written values are unique, so a value identifies its write. An update's
@@ -18,7 +13,7 @@ type Row = readonly [
  */
 function eventsFrom(rows: readonly Row[]): HistoryEvent[] {
   const writer = new Map<number, number>([[0, 0]]);
-  const open = new Map<number, number>();
+  const open = new Map<Row[0], number>();
   let operations = 0;
   return rows.map(([process, type, f, value], index) => {
     if (type === 'invoke') open.set(process, ++operations);
@@ -30,10 +25,10 @@ function eventsFrom(rows: readonly Row[]): HistoryEvent[] {
     return {
       index,
       time: index * 1000,
-      process,
+      process: Number(process),
       service: 'main',
       type,
-      f,
+      f: f as HistoryEvent['f'],
       key: 'wallet',
       operation,
       ...(type === 'ok' ? { version: returned ?? -1 } : {}),
@@ -86,42 +81,24 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
   [
     'a payment from a version another payment had replaced long before',
     'fork',
-    [
-      [1, 'invoke', 'update', 1],
-      [1, 'ok', 'update', [0, 1]],
-      [1, 'invoke', 'update', 3],
-      [1, 'ok', 'update', [1, 3]],
-      [2, 'invoke', 'update', 2],
-      [2, 'ok', 'update', [0, 2]],
-    ],
+    [...didUpdate(1, 0, 1), ...didUpdate(1, 1, 3), ...didUpdate(2, 0, 2)],
   ],
   [
     'a read of a value that an acknowledged write replaced',
     'stale',
-    [
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
-    ],
+    [...didWrite(1, 1), ...didRead(2, 0)],
   ],
   [
     'a read of what a confirmed payment had replaced',
     'stale',
-    [
-      [1, 'invoke', 'update', 1],
-      [1, 'ok', 'update', [0, 1]],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
-    ],
+    [...didUpdate(1, 0, 1), ...didRead(2, 0)],
   ],
   [
     'a read of what was replaced, by somebody who had seen the payment before it was confirmed',
     'backwards',
     [
       [1, 'invoke', 'update', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
+      ...didRead(2, 1),
       [2, 'invoke', 'read', null],
       [1, 'ok', 'update', [0, 1]],
       [2, 'ok', 'read', 0],
@@ -130,105 +107,58 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
   [
     'a read of an older value after a newer one was read, the write still open',
     'backwards',
-    [
-      [1, 'invoke', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 0],
-    ],
+    [[1, 'invoke', 'write', 1], ...didRead(2, 1), ...didRead(3, 0)],
   ],
   [
     'a read of an older value after a payment of unknown outcome was seen',
     'backwards',
-    [
-      [1, 'invoke', 'update', 1],
-      [1, 'info', 'update', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
-    ],
+    [[1, 'invoke', 'update', 1], [1, 'info', 'update', 1], ...didRead(2, 1), ...didRead(2, 0)],
   ],
   [
     'a read of a write that was refused',
     'thin-air',
-    [
-      [1, 'invoke', 'write', 1],
-      [1, 'fail', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-    ],
+    [[1, 'invoke', 'write', 1], [1, 'fail', 'write', 1], ...didRead(2, 1)],
   ],
   [
     'a write that is refused after it was read',
     'thin-air',
-    [
-      [1, 'invoke', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-      [1, 'fail', 'write', 1],
-    ],
+    [[1, 'invoke', 'write', 1], ...didRead(2, 1), [1, 'fail', 'write', 1]],
   ],
-  [
-    'a read of a value nobody wrote',
-    'thin-air',
-    [
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 77],
-    ],
-  ],
+  ['a read of a value nobody wrote', 'thin-air', didRead(2, 77)],
   [
     'a payment declined after its result was seen',
     'thin-air',
-    [
-      [1, 'invoke', 'update', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-      [1, 'ok', 'read', 0],
-    ],
+    [[1, 'invoke', 'update', 1], ...didRead(2, 1), [1, 'ok', 'read', 0]],
   ],
   [
     'a payment from the initial value that another value had already followed',
     'order',
     [
       [1, 'invoke', 'update', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
-      [3, 'invoke', 'write', 2],
-      [3, 'ok', 'write', 2],
-      [4, 'invoke', 'read', null],
-      [4, 'ok', 'read', 2],
+      ...didRead(2, 1),
+      ...didWrite(3, 2),
+      ...didRead(4, 2),
       [1, 'ok', 'update', [2, 1]],
     ],
   ],
   [
     'a payment declined for what had been true before',
     'stale',
-    [
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
-      [2, 'invoke', 'update', 2],
-      [2, 'ok', 'read', 0],
-    ],
+    [...didWrite(1, 1), [2, 'invoke', 'update', 2], [2, 'ok', 'read', 0]],
   ],
   [
     'a read of what two others had replaced, of which each was still read',
     'stale',
     [
       [4, 'invoke', 'read', null],
-      [1, 'invoke', 'write', 9],
-      [1, 'ok', 'write', 9],
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
+      ...didWrite(1, 9),
+      ...didWrite(1, 1),
       [1, 'invoke', 'update', 2],
       [2, 'invoke', 'read', null],
       [1, 'ok', 'update', [1, 2]],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 2],
+      ...didRead(3, 2),
       [2, 'ok', 'read', 1],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 9],
+      ...didRead(3, 9),
     ],
   ],
   [
@@ -236,12 +166,10 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     'stale',
     [
       [1, 'invoke', 'write', 1],
-      [2, 'invoke', 'write', 2],
-      [2, 'ok', 'write', 2],
+      ...didWrite(2, 2),
       [2, 'invoke', 'read', null],
       [1, 'ok', 'write', 1],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 2],
+      ...didRead(3, 2),
       [2, 'ok', 'read', 1],
     ],
   ],
@@ -253,10 +181,8 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
       [2, 'invoke', 'write', 2],
       [1, 'ok', 'write', 1],
       [2, 'ok', 'write', 2],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 1],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 2],
+      ...didRead(3, 1),
+      ...didRead(3, 2),
     ],
   ],
 ];
@@ -277,12 +203,7 @@ describe('known-bad histories', () => {
 });
 
 test('the witness of a stale read names the update that overwrote the value', () => {
-  const { edges } = firstViolation([
-    [1, 'invoke', 'update', 1],
-    [1, 'ok', 'update', [0, 1]],
-    [2, 'invoke', 'read', null],
-    [2, 'ok', 'read', 0],
-  ])!;
+  const { edges } = firstViolation([...didUpdate(1, 0, 1), ...didRead(2, 0)])!;
   expect(edges).toContainEqual({ from: 0, to: 1, why: 'update' });
 });
 
@@ -290,45 +211,25 @@ test('the witness of a stale read names the update that overwrote the value', ()
 const KNOWN_GOOD: readonly (readonly [string, readonly Row[]])[] = [
   [
     'an unknown write that never happened',
-    [
-      [1, 'invoke', 'write', 1],
-      [1, 'info', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
-    ],
+    [[1, 'invoke', 'write', 1], [1, 'info', 'write', 1], ...didRead(2, 0)],
   ],
   [
     'an unknown write that happens long after',
     [
       [1, 'invoke', 'write', 1],
       [1, 'info', 'write', 1],
-      [2, 'invoke', 'write', 2],
-      [2, 'ok', 'write', 2],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 2],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
+      ...didWrite(2, 2),
+      ...didRead(2, 2),
+      ...didRead(2, 1),
     ],
   ],
   [
     'an unknown payment beside a payment from the same version',
-    [
-      [1, 'invoke', 'update', 1],
-      [1, 'info', 'update', 1],
-      [2, 'invoke', 'update', 2],
-      [2, 'ok', 'update', [0, 2]],
-      [3, 'invoke', 'read', null],
-      [3, 'ok', 'read', 1],
-    ],
+    [[1, 'invoke', 'update', 1], [1, 'info', 'update', 1], ...didUpdate(2, 0, 2), ...didRead(3, 1)],
   ],
   [
     'a read that never came back',
-    [
-      [3, 'invoke', 'read', null],
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
-      [3, 'info', 'read', null],
-    ],
+    [[3, 'invoke', 'read', null], ...didWrite(1, 1), [3, 'info', 'read', null]],
   ],
   [
     'a declined payment that overlaps the payment which emptied the wallet',

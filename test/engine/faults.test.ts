@@ -209,47 +209,29 @@ const pairs = fc
   .filter((all) => all.length > 0);
 const someFibres = fc.uniqueArray(fc.constantFrom(...FIBRES), { minLength: 1, maxLength: 4 });
 const anything: fc.Arbitrary<Intervention> = fc.oneof(
+  fc.record({ kind: fc.constantFrom('block', 'unblock', 'hold', 'release'), at, pairs }),
+  fc.record({ kind: fc.constantFrom('pause', 'resume', 'crash', 'restart'), at, host }),
   fc.record({
-    kind: fc.constantFrom(
-      'block' as const,
-      'unblock' as const,
-      'hold' as const,
-      'release' as const,
-    ),
-    at,
-    pairs,
-  }),
-  fc.record({
-    kind: fc.constantFrom(
-      'pause' as const,
-      'resume' as const,
-      'crash' as const,
-      'restart' as const,
-    ),
-    at,
-    host,
-  }),
-  fc.record({
-    kind: fc.constant('skew' as const),
+    kind: fc.constant('skew'),
     at,
     host,
     offset: fc.integer({ min: -5 * SECOND, max: 5 * SECOND }),
   }),
   fc.record({
-    kind: fc.constant('set' as const),
+    kind: fc.constant('set'),
     at,
     path: fc.constantFrom(...FIBRES.map((id) => `fibres.${id}.loss`)),
     value: fc.integer({ min: 0, max: 10 }).map((tenths) => tenths / 10),
   }),
   fc.record({
-    kind: fc.constant('set' as const),
+    kind: fc.constant('set'),
     at,
     path: fc.constantFrom('fibres.harbour.extra', 'hosts.bkc.disk', 'hosts.worli.disk'),
     value: fc.integer({ min: 0, max: 200_000 }),
   }),
-  fc.record({ kind: fc.constant('storm' as const), at, fibres: someFibres, duration: at }),
-  fc.record({ kind: fc.constant('cut' as const), at, fibres: someFibres }),
-  fc.record({ kind: fc.constant('heal' as const), at, fibres: someFibres }),
+  fc.record({ kind: fc.constant('storm'), at, fibres: someFibres, duration: at }),
+  fc.record({ kind: fc.constant('cut'), at, fibres: someFibres }),
+  fc.record({ kind: fc.constant('heal'), at, fibres: someFibres }),
 );
 
 test('a run with random faults has the same hash when cloned or replayed from its link', () => {

@@ -73,7 +73,7 @@ test('with random injected replies under load, a clone has the same hash and mea
   const acts = fc.array(
     fc.record(
       {
-        kind: fc.constant('answer' as const),
+        kind: fc.constant('answer'),
         at: fc.integer({ min: 1, max: ms(3000) }),
         client: fc.constantFrom('crowd-1', 'crowd-2', 'crowd-3'),
         tells: fc.constantFrom(600, 500, -1),

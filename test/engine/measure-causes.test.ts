@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
+/** The first message of a test, from replica 0 to replica 1. */
+const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
+
 function onlyViolation(harness: MeasureHarness): FoundViolation {
   const { violations } = harness.measures();
   expect(violations.length).toBe(1);
@@ -27,14 +30,7 @@ test('attributes a fork to a partition that dropped the replication message', ()
     kind: 'fork',
     versions: [south, north],
   });
-  expect(onlyCause(harness)).toEqual({
-    kind: 'cut',
-    fibre: 0,
-    flight: 1,
-    sender: 0,
-    missed: south,
-    replica: 1,
-  });
+  expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'cut', fibre: 0, missed: south });
 });
 
 test('attributes a stale read to a partition when the write was stored as a hint and never sent', () => {
@@ -60,14 +56,7 @@ test('attributes a stale read to lag when the replication message was still in f
   harness.check(1);
   harness.deliver(copy);
   // The read was served 1 µs after its invocation.
-  expect(onlyCause(harness)).toEqual({
-    kind: 'lag',
-    lag: 24_999,
-    flight: 1,
-    sender: 0,
-    missed: paid,
-    replica: 1,
-  });
+  expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
 test('still attributes a stale read to lag if a partition drops the message afterwards', () => {
@@ -85,13 +74,7 @@ test('attributes a stale read to loss when the replication message was randomly 
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1), 'loss', 0);
   harness.check(1);
-  expect(onlyCause(harness)).toEqual({
-    kind: 'loss',
-    flight: 1,
-    sender: 0,
-    missed: paid,
-    replica: 1,
-  });
+  expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'loss', missed: paid });
 });
 
 test('attributes a stale read to overload when a full queue rejected the replication message', () => {
@@ -108,13 +91,7 @@ test('attributes a stale read to skew when the write arrived but lost to an earl
   const behind = harness.write(0, 200, 2_000_000);
   harness.deliver(harness.send(behind, 0, 1));
   expect(harness.check(1)).toBe(ahead);
-  expect(onlyCause(harness)).toEqual({
-    kind: 'skew',
-    flight: 1,
-    sender: 0,
-    missed: behind,
-    replica: 1,
-  });
+  expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'skew', missed: behind });
 });
 
 test('attributes a stale read to skew when the coordinator itself discarded the later write', () => {
@@ -132,13 +109,7 @@ test('attributes a stale read to a crash that erased the replicated write', () =
   harness.crash(1);
   harness.restart(1);
   harness.check(1);
-  expect(onlyCause(harness)).toEqual({
-    kind: 'crash',
-    flight: 1,
-    sender: 0,
-    missed: paid,
-    replica: 1,
-  });
+  expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'crash', missed: paid });
 });
 
 test('attributes a stale read to a crash of the write’s only holder before replication', () => {

@@ -5,15 +5,13 @@ import { proofOfLag, recencyOf } from '../../src/engine/checker/weak/recency.ts'
 import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { judgeLinearizable, judgeRecorded, modelReportOfRecorded } from '../../src/engine/index.ts';
 import type { ConsistencyModel, RecordedHistory, Verdict } from '../../src/engine/index.ts';
-import { asciiHistory } from '../property/ascii-histories.ts';
+import { drawn } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
-
-type Row = readonly [process: number, type: string, f: string, value: unknown, key?: string];
+import { eventsOfRows } from '../property/history-rows.ts';
+import type { Row } from '../property/history-rows.ts';
 
 function judged(init: unknown, rows: readonly Row[]) {
-  const events = rows.map(([process, type, f, value, key = null]) => {
-    return { process, type, f, value, key } as RecordedHistory['events'][number];
-  });
+  const events = eventsOfRows(rows);
   const history: RecordedHistory = { id: 'few', model: 'cas-register', init, events };
   const linearizable = judgeLinearizable(history);
   const ladder = modelReportOfRecorded(history, linearizable, { bounds: { k: 0, t: 0 } })!;
@@ -21,18 +19,10 @@ function judged(init: unknown, rows: readonly Row[]) {
   return { linearizable: linearizable.verdict, of, ladder };
 }
 
-const did = (process: number, f: string, value: unknown, key?: string): readonly Row[] => {
-  const asked = f === 'read' ? null : value;
-  return key === undefined
-    ? [
-        [process, 'invoke', f, asked],
-        [process, 'ok', f, value],
-      ]
-    : [
-        [process, 'invoke', f, asked, key],
-        [process, 'ok', f, value, key],
-      ];
-};
+const did = (process: number, f: string, value: unknown, key?: string): readonly Row[] => [
+  [process, 'invoke', f, f === 'read' ? null : value, key],
+  [process, 'ok', f, value, key],
+];
 
 describe('reads-from inference', () => {
   test('a CAS that writes the value it expects does not read from itself', () => {
@@ -82,17 +72,13 @@ test('an update that reads a value older than its session’s write violates rea
 
 test('the report counts operations, reads, concurrent and pending operations', () => {
   const { rungs, counts, worst } = modelReportOfRecorded(
-    asciiHistory(
-      'cas-register',
-      0,
-      `
+    drawn('cas-register', 0)`
       []            write 1
         []          read → 0
           [------]  write 2
             []      read → 1
              [----? cas [2, 3]
               [-]   read → 2`,
-    ),
   )!;
   expect(counts).toEqual({ operations: 6, reads: 3, concurrent: 4, pending: 1 });
   expect(worst).toEqual({ k: 1, t: 1 });
@@ -118,14 +104,10 @@ test('session guarantees are checked for all clients, even beyond the 40th', () 
 });
 
 test('if the linearizability search is inconclusive, a violated weaker model still decides the verdict', () => {
-  const history = asciiHistory(
-    'cas-strict',
-    0,
-    `
+  const history = drawn('cas-strict', 0)`
     [x     cas [7, 8]
       []   cas [0, 1]
-        [] cas [0, 0]`,
-  );
+        [] cas [0, 0]`;
   const found = judgeLinearizable(history);
   const { linearizable } = modelReportOfRecorded(history, found)!.rungs;
   expect(linearizable).toMatchObject({ verdict: 'violated', why: null, proof: { kind: 'search' } });

@@ -9,6 +9,7 @@ import { loadProblems } from '../../src/i18n/catalogues.ts';
 import { fileWarningText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';
 import { constant } from './scenarios.ts';
+import type { Fibre } from '../../src/engine/scenario/types.ts';
 
 const FOLDER = new URL('../paper/scenarios/', import.meta.url);
 const published = readdirSync(FOLDER).map((name): Scenario => {
@@ -43,43 +44,33 @@ test('warns about a faster-than-light link and suggests the intended latency', a
   );
 });
 
-test.each([
-  [
-    'fibres.1.latency.min',
-    (s: Scenario) => (s.fibres[1]!.latency = { kind: 'uniform', min: 12, max: 9000 }),
-  ],
-  [
-    'fibres.1.latency.mean',
-    (s: Scenario) => (s.fibres[1]!.latency = { kind: 'exponential', mean: 12 }),
-  ],
-  [
-    'fibres.1.reverse.scale',
-    (s: Scenario) => (s.fibres[1]!.reverse = { kind: 'pareto', scale: 12, alpha: 2 }),
-  ],
-  [
-    'fibres.1.classes.copy.micros',
-    (s: Scenario) => (s.fibres[1]!.classes = { copy: constant(12) }),
-  ],
+const fibre = (fields: Partial<Fibre>) => (s: Scenario) => Object.assign(s.fibres[1]!, fields);
+
+test.each<[string, (draft: Scenario) => void]>([
+  ['fibres.1.latency.min', fibre({ latency: { kind: 'uniform', min: 12, max: 9000 } })],
+  ['fibres.1.latency.mean', fibre({ latency: { kind: 'exponential', mean: 12 } })],
+  ['fibres.1.reverse.scale', fibre({ reverse: { kind: 'pareto', scale: 12, alpha: 2 } })],
+  ['fibres.1.classes.copy.micros', fibre({ classes: { copy: constant(12) } })],
   [
     'fibres.1.latency.parts.1.of.micros',
-    (s: Scenario) =>
-      (s.fibres[1]!.latency = {
+    fibre({
+      latency: {
         kind: 'mixture',
         parts: [20_000, 20].map((micros) => ({ weight: 1, of: constant(micros) })),
-      }),
+      },
+    }),
   ],
   [
     'paths.0.latency.micros',
-    (s: Scenario) => (s.paths = [{ from: 'mumbai', to: 'delhi', latency: constant(12) }]),
+    (s) => (s.paths = [{ from: 'mumbai', to: 'delhi', latency: constant(12) }]),
   ],
-  ['clients.0.deadline', (s: Scenario) => (s.clients[0]!.deadline = 1000)],
-  ['crowd.deadline', (s: Scenario) => (s.crowd!.deadline = 1000)],
+  ['clients.0.deadline', (s) => (s.clients[0]!.deadline = 1000)],
+  ['crowd.deadline', (s) => (s.crowd!.deadline = 1000)],
   [
     'services.main.raft.electionTimeoutMax',
-    (s: Scenario) =>
-      (s.services['main']!.raft = { electionTimeoutMin: 1500, electionTimeoutMax: 3000 }),
+    (s) => (s.services['main']!.raft = { electionTimeoutMin: 1500, electionTimeoutMax: 3000 }),
   ],
-  ['duration', (s: Scenario) => (s.duration = 60)],
+  ['duration', (s) => (s.duration = 60)],
   [
     'sites.1.lat',
     ({ sites }: Scenario) => {
@@ -97,7 +88,7 @@ test.each([
       );
     },
   ],
-  ['timeline.0.at', (s: Scenario) => (s.timeline = [{ kind: 'crash', at: 20, host: 'delhi' }])],
+  ['timeline.0.at', (s) => (s.timeline = [{ kind: 'crash', at: 20, host: 'delhi' }])],
   [
     'timeline.1.at',
     ({ fibres, timeline }: Scenario) =>

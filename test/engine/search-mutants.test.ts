@@ -5,15 +5,17 @@
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
+import { didRead, didWrite, eventsOfRows } from '../property/history-rows.ts';
+import type { Row } from '../property/history-rows.ts';
+import { drawn } from '../property/ascii-histories.ts';
 
-type Row = readonly [process: number, type: RecordedEvent['type'], f: string, value: unknown];
 type Events = readonly RecordedEvent[];
 
 const history = (model: RecordedModel, init: unknown, rows: readonly Row[]): RecordedHistory => ({
   id: 'pinned',
   model,
   init,
-  events: rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null })),
+  events: eventsOfRows(rows),
 });
 const holds = (input: RecordedHistory): boolean => judgeLinearizable(input).verdict === 'ok';
 const mangled =
@@ -60,8 +62,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     caughtBy: history('register', 0, [
       [1, 'invoke', 'write', 1],
       [1, 'info', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
+      ...didRead(2, 1),
     ]),
     truth: true,
   },
@@ -72,8 +73,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     caughtBy: history('register', 0, [
       [1, 'invoke', 'write', 1],
       [1, 'info', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
+      ...didRead(2, 0),
     ]),
     truth: true,
   },
@@ -84,19 +84,13 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     caughtBy: history('cas-jepsen', 0, [
       [1, 'invoke', 'cas', [0, 1]],
       [1, 'fail', 'cas', [0, 1]],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 1],
+      ...didRead(2, 1),
     ]),
     truth: false,
   },
   'ends operations one event late': {
     says: mangled((events) => shifted(events, 1)),
-    caughtBy: history('register', 0, [
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
-      [2, 'invoke', 'read', null],
-      [2, 'ok', 'read', 0],
-    ]),
+    caughtBy: history('register', 0, [...didWrite(1, 1), ...didRead(2, 0)]),
     truth: false,
   },
   'ends operations one event early': {
@@ -116,10 +110,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
       )!;
       return holds({ ...input, init: answered });
     },
-    caughtBy: history('register', 0, [
-      [1, 'invoke', 'read', null],
-      [1, 'ok', 'read', 7],
-    ]),
+    caughtBy: history('register', 0, didRead(1, 7)),
     truth: false,
   },
   'ignores a failed cas': {
@@ -129,8 +120,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
       return events.filter((_, at) => !left.has(at));
     }),
     caughtBy: history('cas-strict', null, [
-      [1, 'invoke', 'write', 1],
-      [1, 'ok', 'write', 1],
+      ...didWrite(1, 1),
       [2, 'invoke', 'cas', [1, 2]],
       [2, 'fail', 'cas', [1, 2]],
     ]),
@@ -139,44 +129,9 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   'judges each key of a transaction alone': {
     says: (input) =>
       ['x', 'y'].every((key) => holds({ ...input, events: ofKey(input.events, key) })),
-    caughtBy: history('multi-register', { x: 0, y: 0 }, [
-      [
-        1,
-        'invoke',
-        'txn',
-        [
-          ['write', 'x', 1],
-          ['write', 'y', 1],
-        ],
-      ],
-      [
-        2,
-        'invoke',
-        'txn',
-        [
-          ['read', 'x', null],
-          ['read', 'y', null],
-        ],
-      ],
-      [
-        2,
-        'ok',
-        'txn',
-        [
-          ['read', 'x', 1],
-          ['read', 'y', 0],
-        ],
-      ],
-      [
-        1,
-        'ok',
-        'txn',
-        [
-          ['write', 'x', 1],
-          ['write', 'y', 1],
-        ],
-      ],
-    ]),
+    caughtBy: drawn('multi-register', { x: 0, y: 0 })`
+      [---] txn [["write", "x", 1], ["write", "y", 1]]
+       [-]  txn [["read", "x", null], ["read", "y", null]] → [["read", "x", 1], ["read", "y", 0]]`,
     truth: false,
   },
   'forgets that a payment saw what it changed': {

@@ -2,13 +2,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
+import type { Row } from '../property/history-rows.ts';
 
 const FOLDER = new URL('../../../shared/histories/', import.meta.url);
 const FILES = ['etcd-even', 'knossos-even', 'kv-c10', 'fuzz-cas', 'fuzz-unique-register'];
 /** Step limit for these histories, far below the checker's budget of four million. */
 const MOST_STEPS = 5000;
 
-type Row = readonly [RecordedEvent['process'], RecordedEvent['type'], string, unknown, string?];
 interface Line extends Omit<RecordedHistory, 'events'> {
   readonly expected: 'ok' | 'bad';
   readonly firstBad: number | null;

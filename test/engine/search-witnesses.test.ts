@@ -1,51 +1,41 @@
 import { expect, test } from 'vitest';
 import { judgeLinearizable } from '../../src/engine/index.ts';
-import type { RecordedModel, Witness } from '../../src/engine/index.ts';
-import { asciiHistory } from '../property/ascii-histories.ts';
+import type { RecordedHistory, Witness } from '../../src/engine/index.ts';
+import { drawn } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
-type Drawing = readonly [name: string, model: RecordedModel, init: unknown, drawing: string];
+type Drawing = readonly [name: string, history: RecordedHistory];
 
 const LINEARIZABLE: readonly Drawing[] = [
   [
     'a transaction reads what every key held at first, or is not told',
-    'multi-register',
-    0,
-    `
+    drawn('multi-register', 0)`
     []   txn [["write", "y", 1], ["read", "x", null]]
       [] txn [["read", "x", 0], ["read", "y", 1]]`,
   ],
   [
     'what was in a queue at first comes out in its order',
-    'queue',
-    [1, 2],
-    `
+    drawn('queue', [1, 2])`
     []     dequeue → 1
       []   dequeue → 2
         [] dequeue → null`,
   ],
   [
     'a transaction sees what it wrote itself, and what another writes meanwhile',
-    'multi-register',
-    { x: 0, y: 0 },
-    `
+    drawn('multi-register', { x: 0, y: 0 })`
     [---] txn [["r", "x", 0], ["w", "x", 1], ["r", "x", 1], ["r", "y", 1]]
      [-]  txn [["w", "y", 1]]`,
   ],
   [
     'whoever was paid has an account',
-    'bank',
-    { a: 2 },
-    `
+    drawn('bank', { a: 2 })`
     []     transfer {"from": "a", "to": "b", "amount": 1}
       []   read → {"a": 1, "b": 1}
         [] read → {"b": 1, "a": 1}`,
   ],
   [
     'those who never said what they took had the more urgent first',
-    'queue',
-    [],
-    `
+    drawn('queue', [])`
     [-------]                 enqueue "late"
      []                       enqueue "early"
        []                     enqueue "then"
@@ -66,8 +56,8 @@ test('in a keyed history, a scalar or array initial value applies to every key',
   }
 });
 
-test.each(LINEARIZABLE)('linearizable: %s', (_, model, init, drawing) => {
-  expect(judgeLinearizable(asciiHistory(model, init, drawing)).verdict).toBe('ok');
+test.each(LINEARIZABLE)('linearizable: %s', (_, history) => {
+  expect(judgeLinearizable(history).verdict).toBe('ok');
 });
 
 interface ExpectedWitness extends Pick<Witness, 'operations' | 'blame'> {
@@ -79,34 +69,26 @@ interface ExpectedWitness extends Pick<Witness, 'operations' | 'blame'> {
 const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   [
     'what was written only later was not there to be read',
-    'cas-strict',
-    0,
-    `
+    drawn('cas-strict', 0)`
     []   read → 1
       [? write 1`,
     { operations: [0], blame: 0, fine: [0] },
   ],
   [
     'a compare-and-set that was refused, though the value was right',
-    'cas-strict',
-    0,
-    '[x cas [0, 1]',
+    drawn('cas-strict', 0)`[x cas [0, 1]`,
     { operations: [0], blame: 0 },
   ],
   [
     'where nobody can tell whose value was seen there is no circle',
-    'cas-register',
-    0,
-    `
+    drawn('cas-register', 0)`
     []   cas [0, 1]
       [] cas [0, 0]`,
     { operations: [0, 1], blame: 1 },
   ],
   [
     'a write that was refused after it had been read',
-    'register',
-    0,
-    `
+    drawn('register', 0)`
     [----x write 1
      [-]   read → 1
       [-?  read`,
@@ -114,18 +96,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a write that was refused before is none: nobody else is needed',
-    'register',
-    0,
-    `
+    drawn('register', 0)`
     [-x     write 1
         [-] read → 1`,
     { operations: [1], blame: 1, fine: [0] },
   ],
   [
     'a number is not its text, nor a list',
-    'register',
-    1,
-    `
+    drawn('register', 1)`
     []     write "1"
       []   write "[1]"
         [] read → [1]`,
@@ -133,9 +111,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a value that was written twice was seen of the write that could still be seen',
-    'register',
-    0,
-    `
+    drawn('register', 0)`
     [-----------] write 1
      []           write 1
        []         write 2
@@ -150,18 +126,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a lock that two hold',
-    'mutex',
-    null,
-    `
+    drawn('mutex', null)`
     []   acquire
       [] acquire`,
     { operations: [0, 1], blame: 1, edges: ['1 before 0: overwrite', '0 before 1: real-time'] },
   ],
   [
     'an update of what was replaced: whoever is kept only for what he made needs no source',
-    'update-register',
-    0,
-    `
+    drawn('update-register', 0)`
     []     write 2
       []   update 1 → [2, 1]
         [] update 3 → [0, 3]`,
@@ -174,27 +146,21 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a transaction that saw half of another, which may never have ended',
-    'multi-register',
-    { x: 0, y: 0 },
-    `
+    drawn('multi-register', { x: 0, y: 0 })`
     [-----? txn [["read", "x", null], ["w", "x", 1], ["write", "y", 1]]
       [-]   txn [["r", "x", 1], ["read", "y", 0]]`,
     { operations: [0, 1], blame: 1, edges: ['1 before 0: overwrite', '0 before 1: reads-from'] },
   ],
   [
     'a read of null in a transaction was not told: it needs no source',
-    'multi-register',
-    { x: 1 },
-    `
+    drawn('multi-register', { x: 1 })`
     [?   txn [["w", "y", null]]
       [] txn [["read", "x", 3], ["read", "y", null]]`,
     { operations: [1], blame: 1 },
   ],
   [
     'a text that lacks what had been appended',
-    'kv-append',
-    '',
-    `
+    drawn('kv-append', '')`
     []     append "a"
       []   append "b"
         [] get → "a"`,
@@ -207,18 +173,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a text that holds more than what was appended: who was seen is not certain',
-    'kv-append',
-    'a',
-    `
+    drawn('kv-append', 'a')`
     []   append "b"
       [] get → "a"`,
     { operations: [0, 1], blame: 1, fine: ['ab'] },
   ],
   [
     'a text that was put in place of another: what goes may not stay away',
-    'kv-append',
-    '',
-    `
+    drawn('kv-append', '')`
     []     put ""
       []   append "a"
         [] get → ""`,
@@ -226,9 +188,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a text that says "null" was not made of nothing',
-    'kv-append',
-    '',
-    `
+    drawn('kv-append', '')`
     []     get → ""
       []   append "x"
         [] get → "null"`,
@@ -236,9 +196,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'nor was one that only begins so',
-    'kv-append',
-    '',
-    `
+    drawn('kv-append', '')`
     []       append "x"
       []     append "a"
         [--] get → "nulla"
@@ -247,34 +205,26 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a set shows something twice',
-    'set',
-    [1],
-    '[] read → [1, 1]',
+    drawn('set', [1])`[] read → [1, 1]`,
     { operations: [0], blame: 0, fine: [[1]] },
   ],
   [
     'a set no longer shows what was in it at first',
-    'set',
-    [1],
-    `
+    drawn('set', [1])`
     [--? read
      []  read → []`,
     { operations: [1], blame: 1, fine: [[1]] },
   ],
   [
     'a set shows what is only taken out, and later',
-    'set',
-    [],
-    `
+    drawn('set', [])`
     [-]  read → [1]
      [-] remove 1`,
     { operations: [0], blame: 0, fine: [[]] },
   ],
   [
     'a counter shows more than can have been added, though nobody knows whether it was',
-    'counter',
-    0,
-    `
+    drawn('counter', 0)`
     [x     add 1
       [?   add 2
         [] read → 4`,
@@ -282,27 +232,21 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a queue gives the second before the first',
-    'queue',
-    [1, 2],
-    `
+    drawn('queue', [1, 2])`
     []   dequeue → 2
       [] dequeue → 1`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
     'a queue gives what is put in only later',
-    'queue',
-    [1, 2],
-    `
+    drawn('queue', [1, 2])`
     []   dequeue → 3
       [] enqueue 3`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
     'a queue gives the second before the first, and who only comes later proves nothing',
-    'queue',
-    [1, 2],
-    `
+    drawn('queue', [1, 2])`
     [-]    enqueue 2
      [--]  dequeue → 2
        [-] dequeue → 2`,
@@ -310,9 +254,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a queue gives the third, and only one other may have taken something',
-    'queue',
-    [1, 2],
-    `
+    drawn('queue', [1, 2])`
     [---]  dequeue → [1]
      [-]   enqueue [1]
       [--] dequeue → 1`,
@@ -320,16 +262,12 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a queue is found empty at once, with something in it from the beginning',
-    'queue',
-    [1],
-    '[] dequeue → null',
+    drawn('queue', [1])`[] dequeue → null`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
     'a queue is found empty while first one thing was in it, then another',
-    'queue',
-    [],
-    `
+    drawn('queue', [])`
     []               enqueue 1
       []             dequeue → 1
         []           enqueue 2
@@ -341,9 +279,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a queue is found empty with something in it that was put in while another still was',
-    'queue',
-    [],
-    `
+    drawn('queue', [])`
     [-------]       enqueue 1
      []             enqueue 2
        [-]          dequeue → null
@@ -353,9 +289,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
   [
     'a queue gives one thing twice',
-    'queue',
-    [],
-    `
+    drawn('queue', [])`
     [-]     enqueue [1]
      [--]   dequeue → [1]
        [--] dequeue → [1]`,
@@ -363,12 +297,9 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
 ];
 
-test.each(NOT_LINEARIZABLE)(
-  'gives the expected witness: %s',
-  (_, model, init, drawing, expected) => {
-    const { witness } = judgeLinearizable(asciiHistory(model, init, drawing));
-    const { operations, blame, fine, edges } = witness!;
-    const ways = edges.map(({ from, to, why }) => `${from} before ${to}: ${why}`);
-    expect({ operations, blame, fine, edges: ways }).toEqual({ fine: [], edges: [], ...expected });
-  },
-);
+test.each(NOT_LINEARIZABLE)('gives the expected witness: %s', (_, history, expected) => {
+  const { witness } = judgeLinearizable(history);
+  const { operations, blame, fine, edges } = witness!;
+  const ways = edges.map(({ from, to, why }) => `${from} before ${to}: ${why}`);
+  expect({ operations, blame, fine, edges: ways }).toEqual({ fine: [], edges: [], ...expected });
+});

@@ -9,7 +9,7 @@ import {
   transactionsOf,
 } from '../../src/engine/index.ts';
 import type { ConsistencyModel, ModelProof, RecordedHistory } from '../../src/engine/index.ts';
-import { asciiHistory } from '../property/ascii-histories.ts';
+import { asciiHistory, drawn } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
 type Edge = ModelProof['cycle'][number];
@@ -38,14 +38,10 @@ const CASES: readonly (readonly [
   ],
   [
     'two payments from one version',
-    asciiHistory(
-      'update-register',
-      0,
-      `
+    drawn('update-register', 0)`
       []       write 1
         [---]  update 2 → [1, 2]
          [---] update 3 → [1, 3]`,
-    ),
     'linearizable',
     2,
     ['1 before 2: overwrite, while 0 was there', '2 before 1: overwrite, while 0 was there'],
@@ -69,14 +65,10 @@ const CASES: readonly (readonly [
   ],
   [
     'a payment that is still there after whoever must have come later',
-    asciiHistory(
-      'update-register',
-      0,
-      `
+    drawn('update-register', 0)`
       [--]   update 1 → [0, 1]
        []    write 2
           [] read → 1`,
-    ),
     'linearizable',
     2,
     ['0 before 1: overwrite, while -1 was there', '1 before 0: overwrite, yet 2 read 0'],
@@ -84,14 +76,10 @@ const CASES: readonly (readonly [
   ],
   [
     'one of unknown outcome, which somebody saw',
-    asciiHistory(
-      'update-register',
-      0,
-      `
+    drawn('update-register', 0)`
       []      write 1
         [?    cas [0, 2]
           []  update 3 → [2, 3]`,
-    ),
     'linearizable',
     1,
     ['0 before -1: overwrite, yet 1 read -1'],
@@ -99,15 +87,11 @@ const CASES: readonly (readonly [
   ],
   [
     'a payment from one that saw nothing of a write between them',
-    asciiHistory(
-      'update-register',
-      0,
-      `
+    drawn('update-register', 0)`
       [----]   update 1 → [3, 1]
        [--]    write 2
         []     cas [0, 3]
             [] cas [1, 4]`,
-    ),
     'linearizable',
     2,
     ['2 before 1: overwrite, while -1 was there', '1 before 2: overwrite, yet 0 read 2'],
@@ -173,14 +157,10 @@ test('reading from an operation that later failed gives a thin-air proof', () =>
     ).rungs;
   };
   // Two updates fork from the initial version; one of them is read, then fails.
-  const fork = asciiHistory(
-    'update-register',
-    0,
-    `
+  const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]
-      [--]    update 3 → [0, 3]`,
-  );
+      [--]    update 3 → [0, 3]`;
   const flaw = { kind: 'thin-air', cycle: [] };
   expect(rungsWhere(fork, 0).linearizable.proof).toMatchObject({ ...flaw, blame: 1 });
   const old = rungsWhere(litmus('A r x 1\nB w x 1\nA r x 0'), 1);

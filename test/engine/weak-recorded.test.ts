@@ -10,7 +10,8 @@ import type { Verdict } from '../../src/engine/checker/verdict.ts';
 import { judgeTransactions } from '../../src/engine/checker/weak/transactional.ts';
 import { transactionsOf } from '../../src/engine/checker/weak/transactions.ts';
 import type { RecordedSessions } from '../../src/engine/checker/weak/transactions.ts';
-import type { RecordedEvent, RecordedHistory } from '../../src/engine/history/recorded.ts';
+import type { RecordedHistory } from '../../src/engine/history/recorded.ts';
+import type { Row } from '../property/history-rows.ts';
 
 interface Line {
   readonly id: string;
@@ -25,12 +26,7 @@ if (!existsSync(file)) console.log('skipped: ../shared/histories is absent');
 
 interface RegisterLine extends Omit<RecordedHistory, 'events'> {
   readonly expected: 'ok' | 'bad';
-  readonly events: readonly (readonly [
-    process: number,
-    type: RecordedEvent['type'],
-    f: string,
-    value: unknown,
-  ])[];
+  readonly events: readonly Row[];
 }
 
 test.runIf(existsSync(file)).each([

@@ -1,28 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { operationsOf } from '../../src/engine/index.ts';
-import type { RecordedEvent, Witness } from '../../src/engine/index.ts';
+import type { Witness } from '../../src/engine/index.ts';
 import { explainHistory, explainUnproven } from '../../src/history-io/explain.ts';
 import { judgeRecord } from '../../src/history-io/check.ts';
 import { loadRecords } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { explanationSentences, letter } from '../../src/i18n/history-io/explanation-text.ts';
 import { read } from './history-files.ts';
+import { didRead, didWrite, eventsOfRows } from '../property/history-rows.ts';
+import type { Row } from '../property/history-rows.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadRecords(id)] as const),
 );
 const words = all[0]![1];
 
-type Row = readonly [process: number, type: RecordedEvent['type'], f: string, value: unknown];
-const operations = (...rows: readonly Row[]) =>
-  operationsOf(rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null })));
+const operations = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
 
-const STALE = operations(
-  [0, 'invoke', 'write', 1],
-  [0, 'ok', 'write', 1],
-  [1, 'invoke', 'read', null],
-  [1, 'ok', 'read', 0],
-);
+const STALE = operations(...didWrite(0, 1), ...didRead(1, 0));
 const PROOF: Witness = {
   operations: [0, 1],
   edges: [
@@ -54,10 +49,8 @@ describe('the explanation of a violation', () => {
 
   it('includes the intermediate operations of a longer cycle', () => {
     const four = operations(
-      [0, 'invoke', 'write', 1],
-      [0, 'ok', 'write', 1],
-      [1, 'invoke', 'read', null],
-      [1, 'ok', 'read', 2],
+      ...didWrite(0, 1),
+      ...didRead(1, 2),
       [2, 'invoke', 'write', 2],
       [2, 'info', 'write', null],
     );
@@ -102,17 +95,12 @@ describe('the explanation of a violation without a cycle', () => {
 
   it('says that a read saw a failed write', () => {
     expect(
-      explanationOf(
-        [0, 'invoke', 'write', 3],
-        [1, 'invoke', 'read', null],
-        [1, 'ok', 'read', 3],
-        [0, 'fail', 'write', 3],
-      ),
+      explanationOf([0, 'invoke', 'write', 3], ...didRead(1, 3), [0, 'fail', 'write', 3]),
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
   it('says that nothing explains a thin-air read, and suggests a valid value', () => {
-    expect(explanationOf([1, 'invoke', 'read', null], [1, 'ok', 'read', 7])).toContain(
+    expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );
   });

@@ -49,7 +49,7 @@ test('a linearizable register history passes with any undeclared initial value',
   const value = fc.nat(3);
   const act = fc.tuple(
     fc.nat(2),
-    fc.constantFrom('read' as const, 'write' as const, 'cas' as const),
+    fc.constantFrom('read', 'write', 'cas'),
     value,
     value,
     fc.boolean(),

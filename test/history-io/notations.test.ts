@@ -1,16 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { RecordedEvent } from '../../src/engine/index.ts';
 import { read, readOne } from './history-files.ts';
+import { eventsOfRows } from '../property/history-rows.ts';
+import type { Row } from '../property/history-rows.ts';
 
-type Row = readonly [
-  process: number | string,
-  type: RecordedEvent['type'],
-  f: string,
-  value: unknown,
-  key?: string,
-];
-const events = (...rows: readonly Row[]): RecordedEvent[] =>
-  rows.map(([process, type, f, value, key = null]) => ({ process, type, f, value, key }));
+const events = (...rows: readonly Row[]) => eventsOfRows(rows);
 
 describe('Jepsen’s EDN', () => {
   const OPERATIONS = `{:type :invoke, :f :write, :value 3, :process 0, :time 3291485317, :index 0}

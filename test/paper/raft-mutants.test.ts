@@ -12,6 +12,7 @@ import { logOf, read, write } from './raft-logs.ts';
 const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as const;
 
 interface Schedule {
+  readonly breaks: string;
   readonly options: ClusterOptions;
   readonly run: (cluster: Cluster) => string[];
 }
@@ -30,6 +31,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   // Figure 8 of the Raft paper. There are 65 old-term entries, more than one message holds, so that they reach a
   // majority before the new leader's no-op does.
   'commit-old-term-by-counting': {
+    breaks: 'Leader Completeness',
     options: {
       size: 5,
       settings: { preVote: false },
@@ -51,6 +53,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'vote-not-persisted': {
+    breaks: 'Election Safety',
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.timeout(0);
@@ -62,6 +65,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'log-not-persisted-before-reply': {
+    breaks: 'Leader Completeness',
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.elect(0);
@@ -77,6 +81,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
   // The majority is the leader and one follower; the leader crashes before its own fsync.
   'leader-counts-before-sync': {
+    breaks: 'Leader Completeness',
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.elect(0);
@@ -91,6 +96,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'read-without-read-index': {
+    breaks: 'stale read',
     options: { size: 3 },
     run: (cluster) => {
       cluster.elect(0);
@@ -103,6 +109,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'read-index-before-noop': {
+    breaks: 'stale read',
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.elect(0);
@@ -119,6 +126,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'no-dedupe': {
+    breaks: 'paid twice',
     options: { size: 3, initial: { x: 500 } },
     run: (cluster) => {
       cluster.elect(0);
@@ -128,6 +136,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'truncate-always': {
+    breaks: 'Leader Completeness',
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
       cluster.elect(0);
@@ -144,6 +153,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'majority-of-reachable': {
+    breaks: 'Leader Completeness',
     options: { size: 5 },
     run: (cluster) => {
       cluster.elect(0);
@@ -156,6 +166,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'snapshot-without-sessions': {
+    breaks: 'paid twice',
     options: { size: 3, initial: { x: 500 }, settings: { snapshotAfter: 1 } },
     run: (cluster) => {
       cluster.elect(0);
@@ -171,6 +182,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
   },
   'lease-with-drifting-clock': {
+    breaks: 'stale read',
     options: {
       size: 3,
       settings: { reads: 'lease', driftBound: 200_000, electionTimeoutMin: 300_000 },
@@ -191,6 +203,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   // The single-server change bug found after the dissertation: of four voters, n0 adds n4 while n1, unaware of
   // that, removes n0.
   'membership-before-own-term-commit': {
+    breaks: 'Leader Completeness',
     options: {
       size: 5,
       settings: { preVote: false, membership: 'single-server', voters: [0, 1, 2, 3] },
@@ -215,6 +228,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
   // Figure 10 of the Raft paper: disjoint majorities of the old three voters and the new five.
   'direct-switch': {
+    breaks: 'Leader Completeness',
     options: { size: 5, settings: { preVote: false, voters: [0, 1, 2] } },
     run: (cluster) => {
       cluster.elect(0);
@@ -228,25 +242,9 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
 };
 
-const EXPECTED: Record<RaftBug, string> = {
-  'commit-old-term-by-counting': 'Leader Completeness',
-  'vote-not-persisted': 'Election Safety',
-  'log-not-persisted-before-reply': 'Leader Completeness',
-  'leader-counts-before-sync': 'Leader Completeness',
-  'read-without-read-index': 'stale read',
-  'read-index-before-noop': 'stale read',
-  'no-dedupe': 'paid twice',
-  'truncate-always': 'Leader Completeness',
-  'majority-of-reachable': 'Leader Completeness',
-  'snapshot-without-sessions': 'paid twice',
-  'lease-with-drifting-clock': 'stale read',
-  'membership-before-own-term-commit': 'Leader Completeness',
-  'direct-switch': 'Leader Completeness',
-};
-
 test.each(RAFT_BUGS)('detects the injected bug %s', (bug) => {
-  const { options, run } = SCHEDULES[bug];
-  expect(run(new Cluster({ ...options, bug }))).toContain(EXPECTED[bug]);
+  const { breaks, options, run } = SCHEDULES[bug];
+  expect(run(new Cluster({ ...options, bug }))).toContain(breaks);
 });
 
 test.each(RAFT_BUGS)('correct Raft is safe under the schedule for %s', (bug) => {

@@ -40,3 +40,9 @@ export function asciiHistory(
     .map(({ event }) => event);
   return { id: 'drawn', model, init, events };
 }
+
+/** `asciiHistory` as a template tag. */
+export const drawn =
+  (model: RecordedModel, init: unknown) =>
+  ({ raw }: TemplateStringsArray) =>
+    asciiHistory(model, init, raw.join(''));

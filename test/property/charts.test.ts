@@ -100,30 +100,18 @@ const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
 test('the chart shades a fault’s interval exactly while a fault of that kind is active', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
+  const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(
     fc.record({
-      kind: fc.constantFrom('cut' as const, 'heal' as const),
+      kind: fc.constantFrom('cut', 'heal'),
       at: moment,
       fibres: fc.subarray(fibres, { minLength: 1 }),
     }),
+    fc.record({ kind: fc.constantFrom('pause', 'resume'), at: moment, host }),
+    fc.record({ kind: fc.constantFrom('crash', 'restart'), at: moment, host }),
+    fc.record({ kind: fc.constant('skew'), at: moment, host, offset: fc.constantFrom(0, 500_000) }),
     fc.record({
-      kind: fc.constantFrom('pause' as const, 'resume' as const),
-      at: moment,
-      host: fc.constantFrom(...hosts),
-    }),
-    fc.record({
-      kind: fc.constantFrom('crash' as const, 'restart' as const),
-      at: moment,
-      host: fc.constantFrom(...hosts),
-    }),
-    fc.record({
-      kind: fc.constant('skew' as const),
-      at: moment,
-      host: fc.constantFrom(...hosts),
-      offset: fc.constantFrom(0, 500_000),
-    }),
-    fc.record({
-      kind: fc.constant('set' as const),
+      kind: fc.constant('set'),
       at: moment,
       path: fc.constantFrom('fibres.harbour.extra', 'fibres.airoli.loss'),
       value: fc.constantFrom(0, 1),

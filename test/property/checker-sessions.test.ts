@@ -8,6 +8,7 @@ import { History } from '../../src/engine/history/recorder.ts';
 import { INITIAL, operationId } from '../../src/engine/model.ts';
 import type { Operation, OperationId, Reply, VersionId } from '../../src/engine/model.ts';
 import { forAll } from '../for-all.ts';
+import { invocationOf } from './history-records.ts';
 
 const RUNS = process.env['PROVE'] ? 5000 : 500;
 
@@ -28,18 +29,7 @@ class SessionDriver {
     const ordinal = this.ordinals[client] ?? 0;
     this.ordinals[client] = ordinal + 1;
     const id = operationId(client, ordinal);
-    this.history.invoke({
-      id,
-      client,
-      process: client,
-      service: 'main',
-      op,
-      invokedAt: ++this.clock,
-      deadline: this.clock + 1000,
-      place: 0,
-      byHand: false,
-      replica: 0,
-    });
+    this.history.invoke(invocationOf({ id, client, op, invokedAt: ++this.clock }));
     return id;
   }
 

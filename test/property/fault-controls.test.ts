@@ -144,7 +144,7 @@ describe('directed host pairs', () => {
 
 it('a setting intervention’s path parses back, and a loss rate keeps six decimals', () => {
   forAll(
-    fc.constantFrom('loss' as const, 'extra' as const, 'disk' as const),
+    fc.constantFrom('loss', 'extra', 'disk'),
     fc.double({ min: 0, max: 1, noNaN: true }),
     (what, value) => {
       const intervention = setIntervention(what, 'harbour', value);

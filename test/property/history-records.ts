@@ -1,8 +1,23 @@
 /** Decodes random numbers into a well-formed history on two keys, with mostly random results. */
 import { History } from '../../src/engine/history/recorder.ts';
+import type { OperationInvocation } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { operationId } from '../../src/engine/model.ts';
-import type { Reply } from '../../src/engine/model.ts';
+import type { Operation, Reply } from '../../src/engine/model.ts';
+
+/** By default the client is its own process, at place 0 and replica 0, and waits 1 ms. */
+export const invocationOf = (
+  given: Pick<OperationInvocation, 'id' | 'client' | 'op' | 'invokedAt'> &
+    Partial<OperationInvocation>,
+): OperationInvocation => ({
+  process: given.client,
+  service: 'main',
+  deadline: given.invokedAt + 1000,
+  place: 0,
+  byHand: false,
+  replica: 0,
+  ...given,
+});
 
 export function historyOf(numbers: readonly number[], clients = 3): History {
   const history = new History();
@@ -21,18 +36,11 @@ export function historyOf(numbers: readonly number[], clients = 3): History {
       const key = take(2) === 0 ? 'a' : 'b';
       const read = take(2) === 0;
       const made = operationId(client, ordinals[client]!++);
-      history.invoke({
-        id: made,
-        client,
-        process: client,
-        service: 'main',
-        op: read ? { f: 'read', key } : { f: 'update', key, change: { kind: 'pay', amount: 1 } },
-        invokedAt: now,
-        deadline: now + 100,
-        place: client % 2,
-        byHand: false,
-        replica: client,
-      });
+      const op: Operation = read
+        ? { f: 'read', key }
+        : { f: 'update', key, change: { kind: 'pay', amount: 1 } };
+      const own = { deadline: now + 100, place: client % 2, replica: client };
+      history.invoke(invocationOf({ id: made, client, op, invokedAt: now, ...own }));
       open[client] = made;
       continue;
     }

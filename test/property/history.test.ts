@@ -5,14 +5,14 @@ import type { HistoryEvent } from '../../src/engine/history/history.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
 import type { Operation, Reply } from '../../src/engine/model.ts';
 import { operationId } from '../../src/engine/model.ts';
-import { historyOf } from './history-records.ts';
+import { historyOf, invocationOf } from './history-records.ts';
 import { forAll } from '../for-all.ts';
 
 test('ChunkedList clones are independent of later pushes and sets', () => {
   const command = fc.oneof(
-    fc.record({ kind: fc.constant('push' as const), on: fc.nat(4) }),
-    fc.record({ kind: fc.constant('set' as const), on: fc.nat(4), where: fc.nat() }),
-    fc.record({ kind: fc.constant('clone' as const), on: fc.nat(4) }),
+    fc.record({ kind: fc.constant('push'), on: fc.nat(4) }),
+    fc.record({ kind: fc.constant('set'), on: fc.nat(4), where: fc.nat() }),
+    fc.record({ kind: fc.constant('clone'), on: fc.nat(4) }),
   );
   forAll(fc.nat(600), fc.array(command, { maxLength: 60 }), (length, commands) => {
     const first = new ChunkedList<number>();
@@ -39,18 +39,10 @@ test('ChunkedList clones are independent of later pushes and sets', () => {
   });
 });
 
-const invocation = (ordinal: number, op: Operation) => ({
-  id: operationId(0, ordinal),
-  client: 0,
-  process: 0,
-  service: 'main',
-  op,
-  invokedAt: 5,
-  deadline: 100,
-  place: 1,
-  byHand: true,
-  replica: 0,
-});
+const invocation = (ordinal: number, op: Operation) => {
+  const own = { deadline: 100, place: 1, byHand: true };
+  return invocationOf({ id: operationId(0, ordinal), client: 0, op, invokedAt: 5, ...own });
+};
 const PAY: Operation = { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 400 } };
 
 test('completing an operation in a cloned history does not affect the original', () => {

@@ -267,7 +267,7 @@ test('under random faults, every sent message is delivered, dropped or waiting',
     fc.tuple(at, fc.nat(10)).map(([when, tenths]) => set(when, 'loss', tenths / 10)),
     fc.tuple(at, fc.integer({ min: 1, max: 800 })).map(([when, span]) => storm(when, span)),
     at.map((when) => cut(when, 0)),
-    fc.record({ kind: fc.constant('heal' as const), at, fibres: fc.constant([0]) }),
+    fc.record({ kind: fc.constant('heal'), at, fibres: fc.constant([0]) }),
   );
   forAll(300, fc.array(act, { maxLength: 14 }), fc.integer({ min: 1, max: 3000 }), (acts, when) => {
     const { kernel, watcher } = runKernel(when, two(instants, acts));

@@ -131,17 +131,17 @@ test('between() reaches both ends of its range and stays within it', () => {
 });
 
 const simple: fc.Arbitrary<Delay> = fc.oneof(
-  fc.record({ kind: fc.constant('constant' as const), micros: fc.integer({ min: 1, max: 1e6 }) }),
+  fc.record({ kind: fc.constant('constant'), micros: fc.integer({ min: 1, max: 1e6 }) }),
   fc
     .tuple(fc.integer({ min: 1, max: 1e6 }), fc.nat(1e6))
     .map(([min, width]) => ({ kind: 'uniform' as const, min, max: min + width })),
   fc.record({
-    kind: fc.constant('exponential' as const),
+    kind: fc.constant('exponential'),
     mean: fc.integer({ min: 1, max: 1e6 }),
     min: fc.nat(1e6),
   }),
   fc.record({
-    kind: fc.constant('pareto' as const),
+    kind: fc.constant('pareto'),
     scale: fc.integer({ min: 1, max: 1e6 }),
     alpha: fc.double({ min: 0.1, max: 100, noNaN: true }),
   }),

@@ -153,125 +153,30 @@ test('agrees with brute force on the strongest serializability level', () => {
   expect(counts.size).toBe(4);
 });
 
-type MicroOps = readonly (readonly ['r' | 'append', string, unknown])[];
+/** Parses a transaction such as `append p 1; r q [1,2]`. */
+const stepsIn = (text: string): MicroOperation[] =>
+  text.split('; ').map((step) => {
+    const [f, key, value] = step.split(' ') as ['r' | 'append', string, string];
+    return { f, key, value: JSON.parse(value) as unknown };
+  });
 
 /** Anomalies that do not depend on timing: name, strongest level that still holds, transactions. */
-const PLANTED: readonly (readonly [
-  name: string,
-  holds: string | null,
-  told: readonly MicroOps[],
-])[] = [
-  ['thin-air', null, [[['r', 'p', [1]]]]],
-  ['duplicate-elements', null, [[['append', 'p', 1]], [['r', 'p', [1, 1]]]]],
+const PLANTED: readonly (readonly [name: string, holds: string | null, told: string[]])[] = [
+  ['thin-air', null, ['r p [1]']],
+  ['duplicate-elements', null, ['append p 1', 'r p [1,1]']],
   [
     'incompatible-order',
     'read-uncommitted',
-    [[['append', 'p', 1]], [['append', 'p', 2]], [['r', 'p', [1, 2]]], [['r', 'p', [2, 1]]]],
+    ['append p 1', 'append p 2', 'r p [1,2]', 'r p [2,1]'],
   ],
-  [
-    'G1b',
-    'read-uncommitted',
-    [
-      [
-        ['append', 'p', 1],
-        ['append', 'p', 2],
-      ],
-      [['r', 'p', [1]]],
-    ],
-  ],
-  [
-    'future-read',
-    'read-uncommitted',
-    [
-      [
-        ['r', 'p', [1]],
-        ['append', 'p', 1],
-      ],
-    ],
-  ],
-  [
-    'internal',
-    'read-committed',
-    [
-      [
-        ['r', 'p', []],
-        ['r', 'p', [1]],
-      ],
-      [['append', 'p', 1]],
-    ],
-  ],
-  [
-    'G0',
-    null,
-    [
-      [
-        ['append', 'p', 1],
-        ['append', 'q', 1],
-      ],
-      [
-        ['append', 'p', 2],
-        ['append', 'q', 2],
-      ],
-      [['r', 'p', [1, 2]]],
-      [['r', 'q', [2, 1]]],
-    ],
-  ],
-  [
-    'G1c',
-    'read-uncommitted',
-    [
-      [
-        ['append', 'p', 1],
-        ['r', 'q', [1]],
-      ],
-      [
-        ['append', 'q', 1],
-        ['r', 'p', [1]],
-      ],
-    ],
-  ],
-  [
-    'lost-update',
-    'read-committed',
-    [
-      [
-        ['r', 'p', []],
-        ['append', 'p', 1],
-      ],
-      [
-        ['r', 'p', []],
-        ['append', 'p', 2],
-      ],
-    ],
-  ],
-  [
-    'G-single',
-    'read-committed',
-    [
-      [
-        ['append', 'p', 1],
-        ['append', 'q', 1],
-      ],
-      [
-        ['r', 'p', [1]],
-        ['r', 'q', []],
-      ],
-    ],
-  ],
-  [
-    'G2-item',
-    'snapshot-isolation',
-    [
-      [
-        ['r', 'p', []],
-        ['append', 'q', 1],
-      ],
-      [
-        ['r', 'q', []],
-        ['append', 'p', 1],
-      ],
-    ],
-  ],
+  ['G1b', 'read-uncommitted', ['append p 1; append p 2', 'r p [1]']],
+  ['future-read', 'read-uncommitted', ['r p [1]; append p 1']],
+  ['internal', 'read-committed', ['r p []; r p [1]', 'append p 1']],
+  ['G0', null, ['append p 1; append q 1', 'append p 2; append q 2', 'r p [1,2]', 'r q [2,1]']],
+  ['G1c', 'read-uncommitted', ['append p 1; r q [1]', 'append q 1; r p [1]']],
+  ['lost-update', 'read-committed', ['r p []; append p 1', 'r p []; append p 2']],
+  ['G-single', 'read-committed', ['append p 1; append q 1', 'r p [1]; r q []']],
+  ['G2-item', 'snapshot-isolation', ['r p []; append q 1', 'r q []; append p 1']],
 ];
 
 /** Further anomalies that Elle reports for the same pattern. */
@@ -289,7 +194,7 @@ test.each(PLANTED)('detects and names %s injected into a valid history', (name, 
         at: before.length + i,
         process: `planted ${i}`,
         type: 'ok',
-        steps: steps.map(([f, key, value]) => ({ f, key, value })),
+        steps: stepsIn(steps),
         call: from + i,
         end: from + 100 + i,
       };

@@ -13,7 +13,7 @@ const LEVELS = { ONE: 1, TWO: 2, THREE: 3, QUORUM: 1, ALL: 1 } as const;
 
 const dynamoRuns = fc
   .record({
-    mode: fc.constantFrom('ap' as const, 'tunable' as const),
+    mode: fc.constantFrom('ap', 'tunable'),
     n: fc.integer({ min: 1, max: 5 }),
     seed: fc.nat(100_000),
     quorum: fc.constantFrom('strict', 'sloppy'),

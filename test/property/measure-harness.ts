@@ -20,6 +20,8 @@ import type {
   Value,
   VersionId,
 } from '../../src/engine/model.ts';
+import { scriptedProtocol } from './kernel-harness.ts';
+import { invocationOf } from './history-records.ts';
 
 interface Store {
   readonly versions: Map<Key, HeldVersion>;
@@ -31,6 +33,7 @@ const START: Value = { id: INITIAL, data: 600 };
 
 /** A minimal last-writer-wins store: the only part of Dynamo that the measures inspect. */
 const lww: Protocol<ProtocolTypes> = {
+  ...scriptedProtocol,
   name: 'written down',
   agreesBy: 'versions',
   boot: () => ({ versions: new Map(), hints: [] }) satisfies Store,
@@ -45,22 +48,8 @@ const lww: Protocol<ProtocolTypes> = {
     versions: new Map((state as Store).versions),
     hints: [...(state as Store).hints],
   }),
-  bytes: () => 1,
-  messageClass: () => 'copy',
-  carries: () => [],
-  serves: () => 0,
-  facts: () => ({
-    role: 'member',
-    term: 0,
-    commitIndex: 0,
-    lastApplied: 0,
-    lastLogIndex: 0,
-    hints: 0,
-  }),
   held: (state, key) => (state as Store).versions.get(key)?.value ?? START,
   versions: (state) => [...(state as Store).versions.values()],
-  responsible: () => true,
-  deciders: () => ({ groups: [[0, 1, 2]], since: 0 }),
   hintsFor: (state) => (state as Store).hints,
 };
 
@@ -146,18 +135,8 @@ export class MeasureHarness {
 
   invoke(client: number, op: Operation): OperationId {
     const id = operationId(client, this.ordinals[client]!++);
-    this.history.invoke({
-      id,
-      client,
-      process: client,
-      service: 'main',
-      op,
-      invokedAt: this.now,
-      deadline: this.now + 1_000_000,
-      place: client,
-      byHand: false,
-      replica: client,
-    });
+    const own = { deadline: this.now + 1_000_000, place: client, replica: client };
+    this.history.invoke(invocationOf({ id, client, op, invokedAt: this.now, ...own }));
     return id;
   }
 

@@ -27,7 +27,7 @@ const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
     .map(({ at, last, host }): Intervention[] => outage(host, at, at + last)),
 );
 const runs = fc.record({
-  mode: fc.constantFrom('cp' as const, 'ap' as const, 'tunable' as const),
+  mode: fc.constantFrom('cp', 'ap', 'tunable'),
   seed: fc.nat(1_000_000),
   faults: fc.array(fault, { maxLength: 3 }),
 });

@@ -20,21 +20,22 @@ const hosts = mumbai.hosts.map((host) => host.id);
 
 const time = fc.integer({ min: 1, max: 60_000_000 });
 const someFibres = fc.uniqueArray(fc.constantFrom(...fibres), { minLength: 1, maxLength: 7 });
+const host = fc.constantFrom(...hosts);
 const amount = fc.integer({ min: 1, max: 10_000 });
 const act = fc.oneof(
   fc.constant({ kind: 'check' as const, key: 'wallet' }),
   fc.record({
-    kind: fc.constant('change' as const),
+    kind: fc.constant('change'),
     key: fc.constant('wallet'),
     change: fc.oneof(
-      fc.record({ kind: fc.constant('pay' as const), amount }),
-      fc.record({ kind: fc.constant('add' as const), amount: fc.integer({ min: -99, max: 99 }) }),
+      fc.record({ kind: fc.constant('pay'), amount }),
+      fc.record({ kind: fc.constant('add'), amount: fc.integer({ min: -99, max: 99 }) }),
     ),
   }),
 );
 const intervention: fc.Arbitrary<Intervention> = fc
   .oneof(
-    fc.record({ kind: fc.constant('cut' as const), at: time, fibres: someFibres }),
+    fc.record({ kind: fc.constant('cut'), at: time, fibres: someFibres }),
     fc
       .tuple(
         time,
@@ -47,83 +48,65 @@ const intervention: fc.Arbitrary<Intervention> = fc
         fibres: ids,
         where: where.slice(0, ids.length),
       })),
-    fc.record({ kind: fc.constant('heal' as const), at: time, fibres: someFibres }),
+    fc.record({ kind: fc.constant('heal'), at: time, fibres: someFibres }),
+    fc.record({ kind: fc.constantFrom('crash', 'restart'), at: time, host }),
     fc.record({
-      kind: fc.constantFrom('crash' as const, 'restart' as const),
-      at: time,
-      host: fc.constantFrom(...hosts),
-    }),
-    fc.record({
-      kind: fc.constant('invoke' as const),
+      kind: fc.constant('invoke'),
       at: time,
       client: fc.constantFrom('asha', 'ravi'),
       act,
     }),
     fc.record({
-      kind: fc.constantFrom(
-        'block' as const,
-        'unblock' as const,
-        'hold' as const,
-        'release' as const,
-      ),
+      kind: fc.constantFrom('block', 'unblock', 'hold', 'release'),
       at: time,
-      pairs: fc.uniqueArray(fc.tuple(fc.constantFrom(...hosts), fc.constantFrom(...hosts)), {
+      pairs: fc.uniqueArray(fc.tuple(host, host), {
         minLength: 1,
         maxLength: 6,
         selector: (pair) => pair.join(),
       }),
     }),
+    fc.record({ kind: fc.constantFrom('pause', 'resume'), at: time, host }),
     fc.record({
-      kind: fc.constantFrom('pause' as const, 'resume' as const),
+      kind: fc.constant('skew'),
       at: time,
-      host: fc.constantFrom(...hosts),
-    }),
-    fc.record({
-      kind: fc.constant('skew' as const),
-      at: time,
-      host: fc.constantFrom(...hosts),
+      host,
       offset: fc.integer({ min: -3_600_000_000, max: 3_600_000_000 }),
     }),
     fc.oneof(
       fc.record({
-        kind: fc.constant('set' as const),
+        kind: fc.constant('set'),
         at: time,
         path: fc.constantFrom(...fibres.map((id) => `fibres.${id}.loss`)),
         value: fc.integer({ min: 0, max: 1_000_000 }).map((millionths) => millionths / 1_000_000),
       }),
       fc.record({
-        kind: fc.constant('set' as const),
+        kind: fc.constant('set'),
         at: time,
         path: fc.constantFrom('fibres.harbour.extra', 'fibres.airoli.extra', 'hosts.bkc.disk'),
         value: fc.integer({ min: 0, max: 60_000_000 }),
       }),
     ),
+    fc.record({ kind: fc.constant('storm'), at: time, fibres: someFibres, duration: time }),
     fc.record({
-      kind: fc.constant('storm' as const),
-      at: time,
-      fibres: someFibres,
-      duration: time,
-    }),
-    fc.record({
-      kind: fc.constant('members' as const),
+      kind: fc.constant('members'),
       at: time,
       service: fc.constant('main'),
       hosts: fc.subarray([...hosts], { minLength: 1 }),
     }),
     fc.record({
-      kind: fc.constant('switch' as const),
+      kind: fc.constant('switch'),
       at: time,
       service: fc.constant('main'),
-      mode: fc.constantFrom('cp' as const, 'ap' as const, 'tunable' as const),
+      mode: fc.constantFrom('cp', 'ap', 'tunable'),
     }),
     fc
       .tuple(time, fc.constantFrom({}, { tells: 0 }, { tells: -5 }))
       .map(([at, answer]) => ({ kind: 'answer' as const, at, client: 'ravi', ...answer })),
     fc.record({
-      kind: fc.constant('move' as const),
+      kind: fc.constant('move'),
       at: time,
       client: fc.constantFrom('asha', 'ravi'),
-      host: fc.constantFrom(...hosts),
+      host,
     }),
   )
   .filter((each) => !('pairs' in each) || each.pairs.every(([from, to]) => from !== to));
@@ -138,7 +121,7 @@ const own: Scenario = { ...mumbai, name: 'my-own', duration: 5_000_000 };
 const run: fc.Arbitrary<Run> = fc.record(
   {
     scenario: fc.constantFrom<Run['scenario']>('mumbai', own),
-    mode: fc.constantFrom('cp' as const, 'ap' as const, 'tunable' as const),
+    mode: fc.constantFrom('cp', 'ap', 'tunable'),
     settings: fc.array(setting, { maxLength: 3 }),
     seed: fc.maxSafeNat(),
     interventions: fc.array(intervention, { maxLength: 12 }).map(inOrder),
@@ -165,7 +148,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
     playhead: moment,
     prefixHash: fc.option(fc.integer({ min: 0, max: 2 ** 32 - 1 })),
     firstContradiction: fc.option(time),
-    language: fc.option(fc.constantFrom('en' as const, 'hi-Latn' as const, 'hi' as const)),
+    language: fc.option(fc.constantFrom('en', 'hi-Latn', 'hi')),
     branches: fc.array(
       fc.record({ name: text, run: otherOf(first), leftAt: moment, shownUntil: moment }),
       { maxLength: 3 },
@@ -174,7 +157,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
     title: text,
     lesson: fc.constantFrom(null, { of: 'pending', step: 3, talk: 20 }),
     playing: fc.boolean(),
-    lock: fc.constantFrom('none' as const, 'play' as const),
+    lock: fc.constantFrom('none', 'play'),
     shown: fc.constantFrom(null, { service: 'main', key: 'wallet' }),
   }),
 );

@@ -6,6 +6,7 @@ import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { INITIAL, operationId } from '../../src/engine/model.ts';
 import type { Operation, OperationId, VersionId } from '../../src/engine/model.ts';
+import { invocationOf } from './history-records.ts';
 
 const KEYS = ['x', 'y'] as const;
 type ReplicaStore = Record<(typeof KEYS)[number], VersionId>;
@@ -57,18 +58,7 @@ export function storeHistory(
       const id = operationId(client, ordinals[client]!++);
       const key = KEYS[take(2)]!;
       const op = operationOf(take(7), key, stores[client % copies]![key]);
-      history.invoke({
-        id,
-        client,
-        process: client,
-        service: 'main',
-        op,
-        invokedAt: at,
-        deadline: at + 1000,
-        place: 0,
-        byHand: false,
-        replica: 0,
-      });
+      history.invoke(invocationOf({ id, client, op, invokedAt: at }));
       if (op.f !== 'read') versions[key]!.push(id);
       open[client] = { id, op, saw: null };
       continue;

@@ -10,6 +10,7 @@ import { clientOf, operationId, ordinalOf } from '../../src/engine/model.ts';
 import type { Operation } from '../../src/engine/model.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
+import { invocationOf } from '../property/history-records.ts';
 
 /** Seeded PRNG (mulberry32). The result returns an integer in [0, below). */
 export function dice(seed: number): (below: number) => number {
@@ -198,18 +199,8 @@ class Adversary {
         : { f: 'update', key, change: { kind: 'pay', amount } };
     const { now } = this.cluster;
     const id = operationId(client, ordinal);
-    this.history.invoke({
-      id,
-      client,
-      process: client,
-      service: 's',
-      op,
-      invokedAt: now,
-      deadline: now,
-      place: 0,
-      byHand: false,
-      replica,
-    });
+    const own = { service: 's', deadline: now, replica };
+    this.history.invoke(invocationOf({ id, client, op, invokedAt: now, ...own }));
     this.open[client] = { id, attempts: 1 };
     this.cluster.invoke(replica, op, client, ordinal);
   }
