@@ -3,7 +3,7 @@ import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
-import type { Run, Scenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/engine/index.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import { runFileText } from '../../src/store/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
@@ -27,7 +27,7 @@ async function refusal(...options: string[]): Promise<string> {
 }
 
 const CUT_AT = 95_800_000;
-const saved: Run = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
+const saved = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
 
 test('simulates a saved run up to its last intervention, and a link up to its playhead', async () => {
   const file = await simulateJson(put('run.json', saved));

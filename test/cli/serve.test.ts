@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { Server, request } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
@@ -43,10 +43,7 @@ afterEach(() => {
   for (const server of listens.mock.contexts as Server[]) server.close().closeAllConnections();
   vi.unstubAllEnvs();
 });
-afterAll(() => {
-  listens.mockRestore();
-  rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => listens.mockRestore());
 
 const serve = (options: string[], page = dist, interfaces = () => CLASSROOM) =>
   serveCommand(page, interfaces).run(options, () => 'cap-local');

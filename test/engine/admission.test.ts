@@ -16,7 +16,7 @@ function ran(
   interventions: Intervention[] = [],
   more: Partial<Run> = {},
 ) {
-  const run = simulated(runOf({ scenario, interventions, ...more }), ms(until));
+  const run = simulated({ scenario, interventions, ...more }, ms(until));
   return Object.assign(run, { read: (reading: Reading) => evaluate(reading, run).value });
 }
 

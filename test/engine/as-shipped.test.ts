@@ -58,8 +58,8 @@ describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode)
       value,
     }));
     const scenario = 'mumbai-island-cut';
-    const byName = simulated(runOf({ scenario, mode, settings: [AS_SHIPPED] }), ms(13_000));
-    expect(simulated(runOf({ scenario, mode, settings }), ms(13_000)).traceHash()).toBe(
+    const byName = simulated({ scenario, mode, settings: [AS_SHIPPED] }, ms(13_000));
+    expect(simulated({ scenario, mode, settings }, ms(13_000)).traceHash()).toBe(
       byName.traceHash(),
     );
   });
@@ -175,9 +175,10 @@ const POWER: Scenario = {
 
 test('with asShipped, a host that loses power forgets a write it acknowledged at ONE', () => {
   const outcomes = (settings: Run['settings']): unknown[] =>
-    simulated(runOf({ scenario: POWER, settings }), ms(8000)).history.map(
-      ({ outcome, data, seen }) => [outcome, data ?? seen?.data],
-    );
+    simulated({ scenario: POWER, settings }, ms(8000)).history.map(({ outcome, data, seen }) => [
+      outcome,
+      data ?? seen?.data,
+    ]);
   expect(outcomes([])).toEqual([
     ['ok', 450],
     ['ok', 450],

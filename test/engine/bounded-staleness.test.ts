@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check, pay, runOf, SECOND, simulated } from './runs.ts';
+import { check, pay, SECOND, simulated } from './runs.ts';
 import { asOf, parseScenario } from '../../src/engine/index.ts';
 import type { DynamoScenarioSettings, Intervention, Scenario } from '../../src/engine/index.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
@@ -30,7 +30,7 @@ function scenarioWith(
   });
 }
 
-const played = (scenario: Scenario) => simulated(runOf({ scenario, seed: 1 })).history;
+const played = (scenario: Scenario) => simulated({ scenario, seed: 1 }).history;
 
 const CUT: Intervention[] = [
   { kind: 'cut', at: 5 * SECOND, fibres: ['bc', 'ca'] },

@@ -6,7 +6,7 @@ import type {
   ServiceSettings,
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { check, ms, pay, runOf, simulated, SECOND } from './runs.ts';
+import { check, ms, pay, simulated, SECOND } from './runs.ts';
 
 const SITES = ['worli', 'bkc', 'vashi'];
 
@@ -42,7 +42,7 @@ function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
     cuts: [],
     timeline: acts.toSorted((a, b) => a.at - b.at),
   };
-  return simulated(runOf({ scenario }), ms(12_000)).measures();
+  return simulated({ scenario }, ms(12_000)).measures();
 }
 
 describe('Raft leases', () => {

@@ -43,10 +43,13 @@ function shown(simulation: Simulation, key: string): (readonly string[])[] {
 const runWith = (scenario: Partial<Scenario>, interventions: Intervention[], mode?: Mode): Run =>
   runOf({ scenario: { ...friends, ...scenario }, ...(mode && { mode }), seed: 5, interventions });
 
+const played = (scenario: Partial<Scenario>, until: number, acts: Intervention[]): Simulation =>
+  simulated(runWith(scenario, acts), until);
+
 const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
 test('the scripted list and text edits all succeed and converge after the repair', () => {
-  const simulation = simulated(runWith({}, []), ms(44_000));
+  const simulation = played({}, ms(44_000), []);
   expect(simulation.hands.every(({ outcome }) => outcome === 'ok')).toBe(true);
   expect(shown(simulation, 'list')).toEqual(everywhere(['diyas', 'lamps']));
   expect(shown(simulation, 'page')).toEqual(everywhere(['Diwali: laddoos diyas flowers ']));
@@ -67,15 +70,12 @@ test.each(['cp', 'tunable', 'ap'] as const)(
 
 test('a client that saw a list item can remove it at another replica, and it stays removed after the repair', () => {
   const add = act(ms(11_000), 'meera', 'list', 'add', { item: 'rangoli' });
-  const simulation = simulated(
-    runWith({ timeline: [] }, [
-      { kind: 'cut', at: ms(10_000), fibres: CUT },
-      add,
-      { kind: 'move', at: ms(12_000), client: 'meera', host: 'delhi-1' },
-      act(ms(13_000), 'meera', 'list', 'remove', { item: 'rangoli' }),
-    ]),
-    ms(14_000),
-  );
+  const simulation = played({ timeline: [] }, ms(14_000), [
+    { kind: 'cut', at: ms(10_000), fibres: CUT },
+    add,
+    { kind: 'move', at: ms(12_000), client: 'meera', host: 'delhi-1' },
+    act(ms(13_000), 'meera', 'list', 'remove', { item: 'rangoli' }),
+  ]);
   expect(shown(simulation, 'list')).toEqual([['rangoli'], [], []]);
   simulation.intervene({ kind: 'heal', at: ms(15_000), fibres: CUT });
   simulation.runUntil(ms(20_000));
@@ -83,15 +83,12 @@ test('a client that saw a list item can remove it at another replica, and it sta
 });
 
 test('a text removal deletes the characters its client saw, even after an insert shifts them', () => {
-  const simulation = simulated(
-    runWith({ timeline: [] }, [
-      act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
-      { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
-      act(ms(3000), 'kabir', 'page', 'insert', { at: 0, text: 'For us: ' }),
-      act(ms(4000), 'meera', 'page', 'remove', { at: 2, count: 4 }),
-    ]),
-    ms(5000),
-  );
+  const simulation = played({ timeline: [] }, ms(5000), [
+    act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
+    { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
+    act(ms(3000), 'kabir', 'page', 'insert', { at: 0, text: 'For us: ' }),
+    act(ms(4000), 'meera', 'page', 'remove', { at: 2, count: 4 }),
+  ]);
   expect(shown(simulation, 'page')).toEqual(everywhere(['For us: दीये sweets', 'lamps']));
 });
 
@@ -141,7 +138,7 @@ test('a CRDT counter converges but goes below zero when both sides of a partitio
     clients: merging.clients.filter(({ service }) => service === 'seats'),
     timeline: partition(CUT, ms(10_000), ms(16_000)),
   };
-  const simulation = simulated(runWith(scenario, []), ms(20_000));
+  const simulation = played(scenario, ms(20_000), []);
   const measures = simulation.measures();
   const broken = (scenario.invariants ?? []).map(({ name }) => [
     name,
@@ -157,22 +154,19 @@ test('a CRDT counter converges but goes below zero when both sides of a partitio
 
 test('switching from AP to CP during a partition, and back, preserves all CRDT writes', () => {
   const to = (at: number, mode: Mode): Intervention => switchTo(mode, at, 'shared');
-  const simulation = simulated(
-    runWith({ timeline: [] }, [
-      act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
-      { kind: 'cut', at: ms(5000), fibres: CUT },
-      act(ms(6000), 'meera', 'list', 'remove', { item: 'diyas' }),
-      act(ms(6000), 'kabir', 'list', 'add', { item: 'lamps' }),
-      act(ms(6000), 'divya', 'page', 'write', { text: 'flowers ' }),
-      act(ms(7000), 'kabir', 'page', 'write', { text: 'diyas ' }),
-      // Switch to CP while all replicas are isolated: no request can succeed, but no write may be lost.
-      to(ms(8000), 'cp'),
-      { kind: 'heal', at: ms(12_000), fibres: CUT },
-      act(ms(16_000), 'lata', 'list', 'add', { item: 'rangoli' }),
-      act(ms(17_000), 'divya', 'page', 'write', { text: 'and sweets' }),
-    ]),
-    ms(18_000),
-  );
+  const simulation = played({ timeline: [] }, ms(18_000), [
+    act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
+    { kind: 'cut', at: ms(5000), fibres: CUT },
+    act(ms(6000), 'meera', 'list', 'remove', { item: 'diyas' }),
+    act(ms(6000), 'kabir', 'list', 'add', { item: 'lamps' }),
+    act(ms(6000), 'divya', 'page', 'write', { text: 'flowers ' }),
+    act(ms(7000), 'kabir', 'page', 'write', { text: 'diyas ' }),
+    // Switch to CP while all replicas are isolated: no request can succeed, but no write may be lost.
+    to(ms(8000), 'cp'),
+    { kind: 'heal', at: ms(12_000), fibres: CUT },
+    act(ms(16_000), 'lata', 'list', 'add', { item: 'rangoli' }),
+    act(ms(17_000), 'divya', 'page', 'write', { text: 'and sweets' }),
+  ]);
   const LIST = everywhere(['lamps', 'rangoli']);
   const PAGE = everywhere(['diyas flowers and sweets']);
   expect([shown(simulation, 'list'), shown(simulation, 'page')]).toEqual([LIST, PAGE]);
@@ -196,14 +190,11 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
     timeline: [],
   };
   const pays = { kind: 'change', key: 'till', change: { kind: 'pay', amount: 5 } } as const;
-  const simulation = simulated(
-    runWith(scenario, [
-      act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
-      { kind: 'invoke', at: ms(2000), client: 'kabir', act: pays },
-      { kind: 'invoke', at: ms(3000), client: 'kabir', act: { kind: 'check', key: 'list' } },
-    ]),
-    ms(4000),
-  );
+  const simulation = played(scenario, ms(4000), [
+    act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
+    { kind: 'invoke', at: ms(2000), client: 'kabir', act: pays },
+    { kind: 'invoke', at: ms(3000), client: 'kabir', act: { kind: 'check', key: 'list' } },
+  ]);
   for (const format of ['jsonl', 'edn'] as const) {
     const text = runText(simulation, format);
     expect(text).toContain('diyas');
@@ -270,7 +261,7 @@ test('each data type accepts only the merge rules and units that apply to it', (
 });
 
 test('a live intervention is accepted exactly when a run containing it would pass validation', () => {
-  const simulation = simulated(runWith({ ...merging, timeline: [] }, []), ms(100));
+  const simulation = played({ ...merging, timeline: [] }, ms(100), []);
   const asks = (client: string, key: string, change: Replacement | Change): Intervention =>
     update(ms(200), client, key, change);
   const item = (name: string) => ({ kind: 'act', name, fields: { item: 'diyas' } }) as const;

@@ -8,7 +8,6 @@ import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { renameInStrategies } from '../../src/store/editor/strategies.ts';
 import { A_OFF, CITIES, balancesOf, threeCityScenario } from './paytm/random-runs.ts';
 import { ms, runOf, update, valueOf } from './runs.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const KEYS = 'services.main.keys.state';
 const board: Scenario = {
@@ -116,7 +115,10 @@ describe('a list as a setting value', () => {
       expect(report.invariants[0]!.promised).toBe(true);
       return simulation.history.map(({ outcome }) => outcome === 'ok');
     };
-    expect([served('a'), served('b')]).toEqual(bothWays(true, false));
+    expect([served('a'), served('b')]).toEqual([
+      [true, false],
+      [false, true],
+    ]);
   });
 
   test('is not mutated when a setting overrides one of its items', () => {

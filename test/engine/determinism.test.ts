@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
-import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
+import { drawsAndRequests } from './draws.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const END = 22 * SECOND;
@@ -69,25 +69,7 @@ describe.each(MODES)('determinism under %s', (mode) => {
 });
 
 test('every mode gets the same random draws and the same client requests', () => {
-  const byMode = MODES.map((mode) => {
-    const drawn = new Map<string, number>();
-    const simulation = createSimulation(crowd(mode, 9), {
-      recorder: ({ purpose, key, value }: RecordedDraw) => {
-        const name = `${purpose} ${key.join()}`;
-        expect(drawn.get(name) ?? value).toBe(value);
-        drawn.set(name, value);
-      },
-    });
-    simulation.runUntil(END);
-    const asked = simulation.history.map((one) => [
-      one.id,
-      one.op,
-      one.invokedAt,
-      one.deadline,
-      one.place,
-    ]);
-    return { drawn, asked };
-  });
+  const byMode = MODES.map((mode) => drawsAndRequests(crowd(mode, 9), END));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
     const shared = [...cp!.drawn].filter(([key]) => other.drawn.has(key));

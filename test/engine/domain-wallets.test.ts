@@ -4,7 +4,7 @@ import { imported } from '../../src/engine/checker/imported.ts';
 import { History } from '../../src/engine/history/recorder.ts';
 import { domainOfRun } from '../../src/engine/index.ts';
 import type { Operation, Simulation } from '../../src/engine/index.ts';
-import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
+import { ISLAND, ms, pay, simulated } from '../engine/runs.ts';
 import { litmus } from '../property/litmus.ts';
 
 describe('a wallet of Rs 100', () => {
@@ -82,14 +82,14 @@ describe('a wallet of Rs 100', () => {
 describe('wallet invariants in a simulated run', () => {
   const paid = (mode: 'cp' | 'ap', ...amounts: readonly [number, number]): Simulation =>
     simulated(
-      runOf({
+      {
         mode,
         interventions: [
           { kind: 'cut', at: ms(1000), fibres: ISLAND },
           pay(ms(3000), 'asha', amounts[0]),
           pay(ms(4000), 'ravi', amounts[1]),
         ],
-      }),
+      },
       ms(8000),
     );
 

@@ -5,14 +5,14 @@ import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
-import { check, ms, runOf, simulated } from './runs.ts';
+import { check, ms, simulated } from './runs.ts';
 import { openLoop } from './scenarios.ts';
 
 test('sequential overwrites are not reported as lost writes when there are fewer replicas than hosts', () => {
   const main = { ...mumbai.services['main']!, mode: 'tunable' as const };
   for (const n of [1, 2, 3]) {
     const simulation = simulated(
-      runOf({
+      {
         scenario: {
           ...mumbai,
           services: { main: { ...main, dynamo: { n } } },
@@ -26,7 +26,7 @@ test('sequential overwrites are not reported as lost writes when there are fewer
             }),
           })),
         },
-      }),
+      },
       ms(20_000),
     );
     const { verdict, lostWrites } = simulation.measures();
@@ -39,7 +39,7 @@ test('a client that cannot reach its replica does not count against an AP system
   const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ['indore-mumbai'] };
   const asked = india.clients.map(({ id }, i) => check(ms(4000 + 100 * i), id));
   const simulation = simulated(
-    runOf({ scenario: 'india', mode: 'ap', interventions: [cut, ...asked] }),
+    { scenario: 'india', mode: 'ap', interventions: [cut, ...asked] },
     ms(8000),
   );
   expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'unknown']);

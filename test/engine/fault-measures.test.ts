@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { check, runOf, simulated, update } from './runs.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
+import { bothWays, check, simulated, update } from './runs.ts';
 
 const MS = 1000;
 const [NARIMAN, ANDHERI] = [0, 3];
@@ -18,13 +17,11 @@ const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Interve
   pairs: list,
 });
 const allOf = (host: string): [string, string][] =>
-  HOSTS.filter((other) => other !== host).flatMap((other): [string, string][] =>
-    bothWays(host, other),
-  );
+  HOSTS.filter((other) => other !== host).flatMap((other) => bothWays(host, other));
 
-function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): Simulation {
+function play(until: number, acts: readonly Intervention[], antiEntropyMs = 0): Simulation {
   return simulated(
-    runOf({
+    {
       mode: 'ap',
       settings: [
         { path: 'services.main.readRepair', value: 'off' },
@@ -32,7 +29,7 @@ function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): 
       ],
       seed: 1,
       interventions: acts.toSorted((a, b) => a.at - b.at),
-    }),
+    },
     until * MS,
   );
 }
@@ -44,10 +41,11 @@ function causeOf(simulation: Simulation): unknown {
 }
 
 test('block: a stale read’s cause names the pair of hosts between which the write was dropped', () => {
-  const simulation = play(
-    [pairs('block', 1900, ['nariman-point', 'andheri']), pay(2000, 'asha'), checks(2300, 'ravi')],
-    3000,
-  );
+  const simulation = play(3000, [
+    pairs('block', 1900, ['nariman-point', 'andheri']),
+    pay(2000, 'asha'),
+    checks(2300, 'ravi'),
+  ]);
   expect(causeOf(simulation)).toMatchObject({ kind: 'cut', pair: [NARIMAN, ANDHERI] });
   const died = simulation.flights(2000 * MS).filter(({ death }) => death?.why === 'block');
   expect(died.length).toBeGreaterThan(0);
@@ -55,10 +53,11 @@ test('block: a stale read’s cause names the pair of hosts between which the wr
 });
 
 test('block: a stale read is attributed to the block even if no write was sent to the isolated host', () => {
-  const simulation = play(
-    [pairs('block', 1000, ...allOf('andheri')), pay(2500, 'asha'), checks(2800, 'ravi')],
-    3500,
-  );
+  const simulation = play(3500, [
+    pairs('block', 1000, ...allOf('andheri')),
+    pay(2500, 'asha'),
+    checks(2800, 'ravi'),
+  ]);
   expect(causeOf(simulation)).toMatchObject({
     kind: 'cut',
     pair: expect.arrayContaining([ANDHERI]),
@@ -75,7 +74,7 @@ test('hold: a stale read is attributed to the held message', () => {
     pairs('release', 2600, ['nariman-point', 'andheri']),
     checks(2800, 'ravi'),
   ];
-  const simulation = play(acts, 3500);
+  const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
   // The write arrived within 50 ms, and was held until Ravi's reply at about 2,302 ms.
@@ -85,20 +84,18 @@ test('hold: a stale read is attributed to the held message', () => {
 });
 
 test('pause: a read queued ahead of a write is stale, and is attributed to the pause', () => {
-  const simulation = play(
-    [
-      { kind: 'pause', at: 1995 * MS, host: 'andheri' },
-      pay(2000, 'asha'),
-      checks(2010, 'ravi'),
-      { kind: 'resume', at: 2200 * MS, host: 'andheri' },
-    ],
-    3500,
-  );
+  const simulation = play(3500, [
+    { kind: 'pause', at: 1995 * MS, host: 'andheri' },
+    pay(2000, 'asha'),
+    checks(2010, 'ravi'),
+    { kind: 'resume', at: 2200 * MS, host: 'andheri' },
+  ]);
   expect(causeOf(simulation)).toMatchObject({ kind: 'lag', waited: 'paused' });
 });
 
 test('skew: a payment is lost to one that completed before it began', () => {
   const simulation = play(
+    12_000,
     [
       { kind: 'skew', at: 1500 * MS, host: 'andheri', offset: 10_000 * MS },
       pairs('block', 1900, ['andheri', 'nariman-point']),
@@ -106,7 +103,6 @@ test('skew: a payment is lost to one that completed before it began', () => {
       pay(2300, 'asha'),
       pairs('unblock', 3000, ['andheri', 'nariman-point']),
     ],
-    12_000,
     1000,
   );
   const [ravi, asha] = simulation.history;
@@ -116,21 +112,18 @@ test('skew: a payment is lost to one that completed before it began', () => {
 });
 
 test('a request to a paused replica counts toward neither total nor sticky availability', () => {
-  const paused = play(
-    [{ kind: 'pause', at: 1500 * MS, host: 'nariman-point' }, pay(2000, 'asha')],
-    4000,
-  );
+  const paused = play(4000, [
+    { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
+    pay(2000, 'asha'),
+  ]);
   expect(paused.history[0]).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   const none = { answered: 0, closed: 0 };
   expect(paused.measures().formal).toEqual({ total: none, sticky: none, majority: none });
-  const resumed = play(
-    [
-      { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
-      pay(2000, 'asha'),
-      { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
-    ],
-    4000,
-  );
+  const resumed = play(4000, [
+    { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
+    pay(2000, 'asha'),
+    { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
+  ]);
   const one = { answered: 1, closed: 1 };
   // The request arrived after the replica resumed, but the replica was paused when Asha sent it, so it does not
   // count for sticky availability.
@@ -139,7 +132,7 @@ test('a request to a paused replica counts toward neither total nor sticky avail
 
 test('a request counts toward majority availability only if its replica can reach a majority', () => {
   const reach = (...list: [string, string][]): number =>
-    play([pairs('block', 1500, ...list), pay(2000, 'asha')], 4000).measures().formal.majority
+    play(4000, [pairs('block', 1500, ...list), pay(2000, 'asha')]).measures().formal.majority
       .closed;
   const out = (...to: string[]): [string, string][] =>
     to.map((host): [string, string] => ['nariman-point', host]);
@@ -149,8 +142,8 @@ test('a request counts toward majority availability only if its replica can reac
 
 test('replicas do not converge while messages are held, and converge soon after the release', () => {
   const held = [pairs('hold', 1500, ...allOf('andheri')), pay(2000, 'asha')];
-  expect(play(held, 8000).measures().convergedAt).toBeNull();
-  const released = play([...held, pairs('release', 8000, ...allOf('andheri'))], 12_000);
+  expect(play(8000, held).measures().convergedAt).toBeNull();
+  const released = play(12_000, [...held, pairs('release', 8000, ...allOf('andheri'))]);
   const { convergedAt } = released.measures();
   expect(convergedAt).toBeGreaterThanOrEqual(8000 * MS);
   expect(convergedAt).toBeLessThan(9000 * MS);
@@ -161,24 +154,21 @@ test('a paused replica is excluded from agreement, and catches up when it resume
     { kind: 'pause', at: 1500 * MS, host: 'andheri' },
     pay(2000, 'asha'),
   ];
-  expect(play(paused, 4000).measures().agree).toBe(true);
-  const resumed = play([...paused, { kind: 'resume', at: 8000 * MS, host: 'andheri' }], 12_000);
+  expect(play(4000, paused).measures().agree).toBe(true);
+  const resumed = play(12_000, [...paused, { kind: 'resume', at: 8000 * MS, host: 'andheri' }]);
   expect(resumed.measures().convergedAt).toBeGreaterThanOrEqual(8000 * MS);
   expect(resumed.held(ANDHERI, 'wallet')?.data).toBe(500);
 });
 
 test('a client moved across a partition uses its new host', () => {
-  const simulation = play(
-    [
-      { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
-      { kind: 'move', at: 1500 * MS, client: 'asha', host: 'andheri' },
-      pay(2000, 'asha'),
-      checks(3000, 'asha'),
-      { kind: 'move', at: 3500 * MS, client: 'asha', host: 'nariman-point' },
-      checks(4000, 'asha'),
-    ],
-    5000,
-  );
+  const simulation = play(5000, [
+    { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
+    { kind: 'move', at: 1500 * MS, client: 'asha', host: 'andheri' },
+    pay(2000, 'asha'),
+    checks(3000, 'asha'),
+    { kind: 'move', at: 3500 * MS, client: 'asha', host: 'nariman-point' },
+    checks(4000, 'asha'),
+  ]);
   const [paid, read, home] = simulation.history;
   expect([paid!.replica, read!.replica]).toEqual([ANDHERI, ANDHERI]);
   expect(read!.seen).toEqual({ id: paid!.id, data: 500 });

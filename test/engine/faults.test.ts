@@ -1,13 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runOf, SECOND, simulated } from './runs.ts';
+import { bothWays, runOf, SECOND, simulated } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
-import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { forAll } from '../for-all.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
+import { drawsAndRequests } from './draws.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const RUNS = process.env['PROVE'] ? 60 : 4;
@@ -18,11 +17,7 @@ const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 const MIXED_FAULTS: readonly Intervention[] = [
   { kind: 'block', at: 2 * SECOND, pairs: [['bkc', 'worli']] },
   { kind: 'skew', at: 2.5 * SECOND, host: 'andheri', offset: -3 * SECOND },
-  {
-    kind: 'hold',
-    at: 3 * SECOND,
-    pairs: bothWays('vashi', 'bkc'),
-  },
+  { kind: 'hold', at: 3 * SECOND, pairs: bothWays('vashi', 'bkc') },
   { kind: 'pause', at: 3.5 * SECOND, host: 'worli' },
   { kind: 'set', at: 4 * SECOND, path: 'fibres.harbour.loss', value: 0.2 },
   { kind: 'set', at: 4 * SECOND, path: 'fibres.airoli.extra', value: 30_000 },
@@ -30,11 +25,7 @@ const MIXED_FAULTS: readonly Intervention[] = [
   { kind: 'storm', at: 5 * SECOND, fibres: ['western-line', 'coast-road'], duration: 2 * SECOND },
   { kind: 'move', at: 5.5 * SECOND, client: 'customer-1', host: 'vashi' },
   { kind: 'resume', at: 6 * SECOND, host: 'worli' },
-  {
-    kind: 'release',
-    at: 6.5 * SECOND,
-    pairs: bothWays('vashi', 'bkc'),
-  },
+  { kind: 'release', at: 6.5 * SECOND, pairs: bothWays('vashi', 'bkc') },
   { kind: 'unblock', at: 7 * SECOND, pairs: [['bkc', 'worli']] },
   { kind: 'crash', at: 7.5 * SECOND, host: 'vashi' },
   { kind: 'restart', at: 8 * SECOND, host: 'vashi' },
@@ -168,25 +159,7 @@ test('an intervention of any kind is rejected if it would change nothing', () =>
 });
 
 test('every mode gets the same random draws and client requests, with many kinds of fault active', () => {
-  const byMode = MODES.map((mode) => {
-    const drawn = new Map<string, number>();
-    const simulation = createSimulation(run(mode), {
-      recorder: ({ purpose, key, value }: RecordedDraw) => {
-        const name = `${purpose} ${key.join()}`;
-        expect(drawn.get(name) ?? value).toBe(value);
-        drawn.set(name, value);
-      },
-    });
-    simulation.runUntil(15 * SECOND);
-    const asked = simulation.history.map((one) => [
-      one.id,
-      one.op,
-      one.invokedAt,
-      one.deadline,
-      one.place,
-    ]);
-    return { drawn, asked };
-  });
+  const byMode = MODES.map((mode) => drawsAndRequests(run(mode), 15 * SECOND));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
     const shared = [...cp!.drawn].filter(([key]) => other.drawn.has(key));

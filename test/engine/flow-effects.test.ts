@@ -24,7 +24,7 @@ function order(client: string, strategy: string | null, ...faults: Intervention[
     interventions: [{ kind: 'invoke', at: ms(1000), client, act }, ...faults],
   });
 }
-const off = (callee: string): Intervention[] => partition([`${callee}-line`], ms(3000), ms(8000));
+const off = (callee: string) => partition([`${callee}-line`], ms(3000), ms(8000));
 const count = (run: Simulation, filter: Filter) =>
   evaluate({ measure: 'requests', ...filter }, run).value;
 const callsOf = (run: Simulation) => Object.values(run.flows!.seen('desk').trails)[0]!.calls;

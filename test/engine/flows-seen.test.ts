@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runOf, simulated } from './runs.ts';
+import { simulated } from './runs.ts';
 
 test('in a retry storm, the displayed payment counts match the engine’s own tally', () => {
   const simulation = simulated(
-    runOf({ scenario: 'upi-evening', settings: [{ path: 'strategy', value: 'storm' }], seed: 1 }),
+    { scenario: 'upi-evening', settings: [{ path: 'strategy', value: 'storm' }], seed: 1 },
     68_000_000,
     { measured: false, notes: true },
   );

@@ -58,8 +58,8 @@ const pays = (at: number, amount: number): Intervention =>
   asks(at, { kind: 'act', name: 'pay-to', fields: { to: RAVI, amount } });
 
 const PAYMENTS = [pays(1000, 100), pays(3000, 200), pays(6500, 300)];
-const CUT: Intervention[] = partition(['ab', 'bc'], ms(2000), ms(12_000));
-const REPLIES_LOST: Intervention[] = blockage([['b', 'a']], ms(2000), ms(12_000));
+const CUT = partition(['ab', 'bc'], ms(2000), ms(12_000));
+const REPLIES_LOST = blockage([['b', 'a']], ms(2000), ms(12_000));
 
 const runWith = (scenario: Scenario): Run => runOf({ scenario, seed: 1 });
 

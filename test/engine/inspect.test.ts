@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { createSimulation, lineOfNote } from '../../src/engine/index.ts';
+import { lineOfNote } from '../../src/engine/index.ts';
 import type { DynamoInspection, Mode, RaftInspection, Simulation } from '../../src/engine/index.ts';
 import { inspectDynamo } from '../../src/engine/protocol/dynamo/inspect.ts';
 import { inspectRaft } from '../../src/engine/protocol/raft/inspect.ts';
 import * as bareDynamo from '../trace/dynamo/cluster.ts';
 import { elected } from '../trace/raft/cluster.ts';
-import { runOf, simulated } from './runs.ts';
+import { runOf, simulated, simulationOf } from './runs.ts';
 
 const CUT_OFF = 10_000_000;
 
@@ -18,7 +18,7 @@ function raftsOf(simulation: Simulation): RaftInspection[] {
 }
 
 test('the leader’s inspected log agrees with each follower’s at the reported match index', () => {
-  const simulation = simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'cp' }), CUT_OFF - 1);
+  const simulation = simulated({ scenario: 'mumbai-island-cut', mode: 'cp' }, CUT_OFF - 1);
   const rafts = raftsOf(simulation);
   const leaders = rafts.filter(({ role }) => role === 'leader');
   expect(leaders).toHaveLength(1);
@@ -54,7 +54,7 @@ test('inspecting a long Raft log returns only the newest 48 entries', () => {
 });
 
 test('inspecting a replica lists the votes it has received only while it is a candidate', () => {
-  const simulation = createSimulation(runOf({ scenario: 'mumbai-island-cut', mode: 'cp' }));
+  const simulation = simulationOf({ scenario: 'mumbai-island-cut', mode: 'cp' });
   const counts = new Set<number>();
   while (simulation.now < 2_000_000) {
     simulation.runUntil(simulation.nextAt());
@@ -67,7 +67,7 @@ test('inspecting a replica lists the votes it has received only while it is a ca
 });
 
 test('inspecting a Dynamo replica lists its versions and its hints for suspected replicas', () => {
-  const simulation = createSimulation(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' }));
+  const simulation = simulationOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   simulation.runUntil(CUT_OFF + 5_000_000);
   for (const { slot } of simulation.replicas) {
     const shown = simulation.inside(slot);
@@ -92,7 +92,7 @@ test('suspected replicas are listed by index, not in the order they went silent'
 
 test('inspecting a crashed replica returns undefined', () => {
   const simulation = simulated(
-    runOf({ interventions: [{ kind: 'crash', at: 1_000_000, host: 'bkc' }] }),
+    { interventions: [{ kind: 'crash', at: 1_000_000, host: 'bkc' }] },
     1_000_001,
   );
   const down = simulation.replicas.filter(({ up }) => !up);

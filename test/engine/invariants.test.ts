@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { breaches } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
-import { runOf, simulated } from './runs.ts';
+import { simulated } from './runs.ts';
 
 const CUT_OFF = 20_000_000;
 const HEALED = 60_000_000;
 
 function brokenBy(mode: Mode, until: number, quiet: boolean) {
-  const measures = simulated(runOf({ scenario: 'mumbai-island-cut', mode }), until).measures();
+  const measures = simulated({ scenario: 'mumbai-island-cut', mode }, until).measures();
   return {
     linearizable: breaches('linearizable', measures, quiet),
     spentTwice: breaches('no-double-spend', measures, quiet),

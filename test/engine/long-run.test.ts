@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { Run, Simulation, Workload } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { openLoop } from './scenarios.ts';
@@ -19,7 +19,7 @@ function hour(snapshotAfter: number): Run {
     snapshotAfter,
   };
   const [asha] = mumbai.clients;
-  const workload = openLoop(SECOND, 2 * SECOND, {}) satisfies Workload;
+  const workload = openLoop(SECOND, 2 * SECOND, {});
   const scenario = {
     ...mumbai,
     name: 'an-hour',

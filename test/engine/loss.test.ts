@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { overall } from '../../src/engine/index.ts';
 import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
-import { runOf, simulated } from './runs.ts';
+import { simulated } from './runs.ts';
 import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 
 const MS = 1000;
@@ -36,7 +36,7 @@ function lossyScenario(mode: Mode, loss: number, transport: 'tcp' | 'datagram'):
 }
 
 function measured(mode: Mode, loss: number, transport: 'tcp' | 'datagram' = 'tcp'): Measures {
-  return simulated(runOf({ scenario: lossyScenario(mode, loss, transport), seed: 11 })).measures();
+  return simulated({ scenario: lossyScenario(mode, loss, transport), seed: 11 }).measures();
 }
 
 const answered = ({ byPlace }: Measures): number => overall(byPlace)!;

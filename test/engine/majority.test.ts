@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, ServiceSettings } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { check, ISLAND, ms, pay, runOf, simulated } from './runs.ts';
+import { check, ISLAND, ms, pay, simulated } from './runs.ts';
 
 const SOUTH = ['nariman-point', 'worli'];
 const EACH = 250;
@@ -24,7 +24,7 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
     const ask = (client: string) => (i % 2 === 0 ? pay(at, client, 1) : check(at, client));
     return [ask('asha'), ask('ravi')];
   });
-  const simulation = simulated(runOf({ scenario, interventions: asked }), ms(8000));
+  const simulation = simulated({ scenario, interventions: asked }, ms(8000));
   const { formal } = simulation.measures();
   const of = (client: string) => {
     const index = scenario.clients.findIndex(({ id }) => id === client);

@@ -5,7 +5,7 @@ import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { forAll } from '../for-all.ts';
 import { check, ms, pay, runOf, simulated } from './runs.ts';
 
-const PAYS: Intervention = pay(ms(1100), 'asha', 100);
+const PAYS = pay(ms(1100), 'asha', 100);
 const checks = (at: number): Intervention => check(ms(at), 'asha');
 const answer = (tells?: number): Intervention => ({
   kind: 'answer',
@@ -61,10 +61,10 @@ test('injecting a reply is rejected if it repeats the pending one or does not su
   const simulation = simulated(runWith([answer(5)]), ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();
-  const { id: client } = createSimulation({ ...runOf([]), scenario: 'merging' }).scenario
+  const { id: client } = createSimulation({ ...runWith([]), scenario: 'merging' }).scenario
     .clients[0]!;
   const interventions = [{ ...answer(5), client }];
-  expect(resolveScenario({ ...runOf(interventions), scenario: 'merging' })).toMatchObject({
+  expect(resolveScenario({ ...runWith(interventions), scenario: 'merging' })).toMatchObject({
     problem: { kind: 'contradicts', path: 'interventions.0.tells' },
   });
 });

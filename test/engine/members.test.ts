@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Intervention, RaftScenarioSettings, Simulation } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { ISLAND, ms, pay, runOf, simulated } from './runs.ts';
+import { ISLAND, ms, pay, simulated } from './runs.ts';
 
 const ALL = mumbai.hosts.map(({ id }) => id);
 const SOUTH = ['nariman-point', 'worli'];
@@ -29,10 +29,7 @@ function cutOff(
     timeline: [...timeline, { kind: 'cut' as const, at: ms(4000), fibres: ISLAND }],
   };
   const acts = [pay(ms(6000), 'asha', 100), pay(ms(6000), 'ravi', 50), ...interventions];
-  return simulated(
-    runOf({ scenario, interventions: acts.toSorted((a, b) => a.at - b.at) }),
-    ms(9000),
-  );
+  return simulated({ scenario, interventions: acts.toSorted((a, b) => a.at - b.at) }, ms(9000));
 }
 
 const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
@@ -66,7 +63,7 @@ test('a sole voter remains leader when all other replicas crash', () => {
 });
 
 test('a membership change made during a run is applied, and replays identically', () => {
-  const simulation = simulated(runOf({}), ms(2000));
+  const simulation = simulated({}, ms(2000));
   expect(simulation.intervene(members(ms(2001), ALL))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(members(ms(2001), ['pune']))).toMatchObject({ what: 'pune' });
   expect(simulation.intervene(members(ms(2001), NORTH))).toBeNull();

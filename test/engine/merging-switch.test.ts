@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SYSTEMS, createSimulation, missingIn } from '../../src/engine/index.ts';
+import { SYSTEMS, missingIn } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Scenario, Simulation } from '../../src/engine/index.ts';
-import { ms, runOf, switchTo, update } from './runs.ts';
+import { ms, simulationOf, switchTo, update } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const { hosts } = merging.services['shared']!;
@@ -33,7 +33,7 @@ function started(
     clients: merging.clients.filter((one) => one.service === service && !one.workload),
     timeline: [],
   };
-  return createSimulation(runOf({ scenario, mode, settings, seed }));
+  return simulationOf({ scenario, mode, settings, seed });
 }
 
 const shown = (simulation: Simulation, key: string) =>

@@ -60,7 +60,7 @@ const balances = (simulation: Simulation): number[] =>
   simulation.replicas.map(({ slot }) => simulation.held(slot, 'wallet')!.data!);
 
 describe.each<Mode>(['cp', 'ap'])('message interventions under %s', (mode) => {
-  const begun = (): Simulation => simulated(runOf({ mode, interventions: [PAYMENT] }), PAID_AT);
+  const begun = (): Simulation => simulated({ mode, interventions: [PAYMENT] }, PAID_AT);
 
   test('dropping the reply makes the payment time out, although it was applied', () => {
     const simulation = begun();
@@ -86,7 +86,7 @@ describe.each<Mode>(['cp', 'ap'])('message interventions under %s', (mode) => {
     expect(firstOperation(simulation).outcome).toBe('ok');
     expect(new Set(balances(simulation))).toEqual(new Set([500]));
     const came = simulation.messages;
-    const once = simulated(runOf({ mode, interventions: [PAYMENT] }), PAID_AT + 3 * SECOND);
+    const once = simulated({ mode, interventions: [PAYMENT] }, PAID_AT + 3 * SECOND);
     expect(came.delivered).toBeGreaterThan(once.messages.delivered);
   });
 
@@ -143,12 +143,12 @@ test('when a hold on a since-dropped message expires, it does not release anothe
     // Hold the leader's retransmission of the dropped message.
     act(PAID_AT + ms(61), 'hold', copy),
   ];
-  const simulation = simulated(runOf({ mode: 'cp', interventions }), PAID_AT + 3 * SECOND);
+  const simulation = simulated({ mode: 'cp', interventions }, PAID_AT + 3 * SECOND);
   expect(Object.values(simulation.faults.messages!.held)).toEqual([copy]);
 });
 
 test('a Raft write commits everywhere despite dropped, duplicated and held AppendEntries', () => {
-  const simulation = simulated(runOf({ mode: 'cp', interventions: [PAYMENT] }), PAID_AT);
+  const simulation = simulated({ mode: 'cp', interventions: [PAYMENT] }, PAID_AT);
   const { message } = interveneOnMessage(simulation, 'drop', 'append-entries', 'bkc>worli');
   expect(message).toEqual({ class: 'copy', between: ['bkc', 'worli'], serves: ASHA });
   interveneOnMessage(simulation, 'double', 'append-entries', 'bkc>andheri');
@@ -184,7 +184,7 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
 
 describe('a message intervention replayed in the other mode', () => {
   function again(mode: Mode, kind: string, ends?: string): Simulation {
-    const simulation = simulated(runOf({ mode, interventions: [PAYMENT] }), PAID_AT);
+    const simulation = simulated({ mode, interventions: [PAYMENT] }, PAID_AT);
     interveneOnMessage(simulation, 'drop', kind, ends);
     const run: Run = { ...simulation.run, mode: mode === 'cp' ? 'ap' : 'cp' };
     return simulated(run, PAID_AT + 3 * SECOND);

@@ -19,10 +19,10 @@ const time = fc.integer({ min: ms(1000), max: ms(8000) });
 /** Every fault is repaired at 9 s. */
 const faults = fc.oneof(
   fc.constant<Intervention[]>([]),
-  time.map((at): Intervention[] => partition(ISLAND, at, ms(9000))),
+  time.map((at) => partition(ISLAND, at, ms(9000))),
   fc
     .tuple(time, fc.constantFrom(...mumbai.hosts))
-    .map(([at, { id: host }]): Intervention[] => outage(host, at, ms(9000))),
+    .map(([at, { id: host }]) => outage(host, at, ms(9000))),
 );
 
 function wrongAccounts(simulation: Simulation): string[] {
@@ -48,7 +48,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
       ...broken,
     ];
     const interventions = acts.toSorted((a, b) => a.at - b.at);
-    const simulation = simulated(runOf({ mode: first, seed, interventions }), ms(15_000));
+    const simulation = simulated({ mode: first, seed, interventions }, ms(15_000));
     const { agree, epoch, violations } = simulation.measures();
     expect(wrongAccounts(simulation)).toEqual([]);
     expect(agree).toBe(true);
@@ -71,10 +71,7 @@ test('a write is not lost when two unapplied log entries build on it at a switch
     switchTo('tunable', 5_476_618),
     { kind: 'heal', at: ms(9000), fibres: ISLAND },
   ];
-  const simulation = simulated(
-    runOf({ mode: 'tunable', seed: 517_032, interventions }),
-    ms(15_000),
-  );
+  const simulation = simulated({ mode: 'tunable', seed: 517_032, interventions }, ms(15_000));
   expect(simulation.held(0, 'wallet')!.data).toBe(600 - 256 - 16 - 2);
   expect(simulation.measures().lostWrites).toEqual([]);
 });
@@ -87,7 +84,7 @@ test('a write is not lost when a concurrent, unacknowledged write builds on it',
     switchTo('ap', 1_072_931),
     { kind: 'restart', at: ms(9000), host: 'nariman-point' },
   ];
-  const simulation = simulated(runOf({ mode: 'cp', seed: 9626, interventions }), ms(15_000));
+  const simulation = simulated({ mode: 'cp', seed: 9626, interventions }, ms(15_000));
   expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'unknown']);
   expect(simulation.held(0, 'wallet')!.data).toBe(600 - 1 - 2);
   expect(simulation.measures().lostWrites).toEqual([]);
@@ -196,7 +193,7 @@ test('a payment with an unknown outcome at a switch may appear later without a v
     pay(ms(5500), 'ravi', 1),
     check(ms(6000), 'asha'),
   ];
-  const simulation = simulated(runOf({ mode: 'cp', seed: 1, interventions }), ms(7000));
+  const simulation = simulated({ mode: 'cp', seed: 1, interventions }, ms(7000));
   const [unknown, , , seen] = simulation.history;
   expect([unknown!.outcome, seen!.seen?.id]).toEqual(['unknown', unknown!.id]);
   const { verdict, underRule, epoch, violations } = simulation.measures();

@@ -17,7 +17,6 @@ import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
 import { groupsIn } from '../../src/worker/shared/groups.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const SOUTH = [0, 1];
 const ALL = [0, 1, 2, 3, 4];
@@ -29,6 +28,9 @@ const restart = (at: number, host: string): Intervention => ({ kind: 'restart', 
 
 const runWith = (mode: Mode, interventions: Intervention[], seed = 7): Run =>
   runOf({ mode, interventions, seed });
+const played = (mode: Mode, until: number, interventions: Intervention[]): Simulation =>
+  simulated({ mode, interventions }, until);
+
 const composedOf = (run: Run, parts: FullEngineParts): Simulation =>
   composeSimulation(run, resolved(run), parts);
 const balances = (simulation: Simulation, slots = ALL) =>
@@ -38,17 +40,14 @@ const same = (balance: number) => ALL.map(() => balance);
 
 describe('a mode switch while the island city is partitioned', () => {
   test('from CP to AP lets the minority serve requests from its last state', () => {
-    const simulation = simulated(
-      runWith('cp', [
-        pay(ms(1000), 'asha', 100),
-        cut(ms(2000)),
-        pay(ms(3000), 'asha', 50),
-        switchTo('ap', ms(4000)),
-        pay(ms(5000), 'asha', 50),
-        heal(ms(8000)),
-      ]),
-      ms(7000),
-    );
+    const simulation = played('cp', ms(7000), [
+      pay(ms(1000), 'asha', 100),
+      cut(ms(2000)),
+      pay(ms(3000), 'asha', 50),
+      switchTo('ap', ms(4000)),
+      pay(ms(5000), 'asha', 50),
+      heal(ms(8000)),
+    ]);
     expect(outcomes(simulation)).toEqual(['ok', 'failed', 'ok']);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
     simulation.runUntil(ms(12_000));
@@ -69,7 +68,7 @@ describe('a mode switch while the island city is partitioned', () => {
   ];
 
   test('from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
-    const simulation = simulated(runWith('ap', [...acts, heal(ms(8000))]), ms(7000));
+    const simulation = played('ap', ms(7000), [...acts, heal(ms(8000))]);
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
     expect(simulation.history.at(-1)!.seen?.data).toBe(500);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
@@ -80,51 +79,45 @@ describe('a mode switch while the island city is partitioned', () => {
 
   test('from AP to CP lets the majority’s later write win over the minority’s earlier one', () => {
     const north = pay(ms(7000), 'ravi', 30);
-    const simulation = simulated(runWith('ap', [...acts, north, heal(ms(8000))]), ms(12_000));
+    const simulation = played('ap', ms(12_000), [...acts, north, heal(ms(8000))]);
     expect(balances(simulation)).toEqual(same(470));
   });
 
   test('to CP with no majority on any side fails all requests until a majority is reconnected', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
-    const simulation = simulated(
-      runWith('ap', [
-        cut(ms(1000)),
-        { kind: 'cut', at: ms(1001), fibres: navi },
-        switchTo('cp', ms(2000)),
-        pay(ms(4000), 'asha', 10),
-        pay(ms(4000), 'ravi', 10),
-        heal(ms(6000)),
-        pay(ms(8000), 'ravi', 10),
-      ]),
-      ms(10_000),
-    );
+    const simulation = played('ap', ms(10_000), [
+      cut(ms(1000)),
+      { kind: 'cut', at: ms(1001), fibres: navi },
+      switchTo('cp', ms(2000)),
+      pay(ms(4000), 'asha', 10),
+      pay(ms(4000), 'ravi', 10),
+      heal(ms(6000)),
+      pay(ms(8000), 'ravi', 10),
+    ]);
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'ok']);
     expect(simulation.history[0]!.reply?.gathered).toEqual({ have: 2, of: 5, need: 3 });
   });
 });
 
 describe('a replica that misses a mode switch', () => {
-  test.each(bothWays('cp', 'ap'))(
-    'by being down switches from %s to %s on restart',
-    (before, after) => {
-      const simulation = simulated(
-        runWith(before, [
-          pay(ms(1000), 'asha', 100),
-          crash(ms(2000), 'nariman-point'),
-          switchTo(after, ms(3000)),
-          restart(ms(5000), 'nariman-point'),
-          pay(ms(7000), 'asha', 50),
-        ]),
-        ms(4000),
-      );
-      expect(simulation.facts(0)).toBeUndefined();
-      simulation.runUntil(ms(5000));
-      expect(simulation.held(0, 'wallet')?.data).toBe(500);
-      simulation.runUntil(ms(9000));
-      expect(outcomes(simulation)).toEqual(['ok', 'ok']);
-      expect(balances(simulation)).toEqual(same(450));
-    },
-  );
+  test.each([
+    ['cp', 'ap'],
+    ['ap', 'cp'],
+  ] as const)('by being down switches from %s to %s on restart', (before, after) => {
+    const simulation = played(before, ms(4000), [
+      pay(ms(1000), 'asha', 100),
+      crash(ms(2000), 'nariman-point'),
+      switchTo(after, ms(3000)),
+      restart(ms(5000), 'nariman-point'),
+      pay(ms(7000), 'asha', 50),
+    ]);
+    expect(simulation.facts(0)).toBeUndefined();
+    simulation.runUntil(ms(5000));
+    expect(simulation.held(0, 'wallet')?.data).toBe(500);
+    simulation.runUntil(ms(9000));
+    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+    expect(balances(simulation)).toEqual(same(450));
+  });
 
   test('twice does not overwrite newer payments with an old one that only it holds', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
@@ -132,19 +125,16 @@ describe('a replica that misses a mode switch', () => {
       at: ms(1005 + 6000 * i),
       host: 'nariman-point',
     }));
-    const simulation = simulated(
-      runWith('ap', [
-        // Only the coordinator has this payment when it crashes.
-        pay(ms(1000), 'asha', 100),
-        ...alone,
-        cut(ms(1001)),
-        switchTo('cp', ms(2000)),
-        pay(ms(4000), 'ravi', 30),
-        switchTo('ap', ms(5000)),
-        heal(ms(6000)),
-      ]),
-      ms(12_000),
-    );
+    const simulation = played('ap', ms(12_000), [
+      // Only the coordinator has this payment when it crashes.
+      pay(ms(1000), 'asha', 100),
+      ...alone,
+      cut(ms(1001)),
+      switchTo('cp', ms(2000)),
+      pay(ms(4000), 'ravi', 30),
+      switchTo('ap', ms(5000)),
+      heal(ms(6000)),
+    ]);
     expect(outcomes(simulation)).toEqual(['ok', 'ok']);
     expect(balances(simulation)).toEqual(same(570));
   });
@@ -166,17 +156,21 @@ describe('a replica that misses a mode switch', () => {
 });
 
 test('a mode switch fails an in-flight read and leaves an in-flight payment’s outcome unknown', () => {
-  const simulation = simulated(
-    runWith('cp', [check(ms(1000), 'ravi'), pay(ms(1000), 'asha', 100), switchTo('ap', ms(1002))]),
-    ms(3000),
-  );
+  const simulation = played('cp', ms(3000), [
+    check(ms(1000), 'ravi'),
+    pay(ms(1000), 'asha', 100),
+    switchTo('ap', ms(1002)),
+  ]);
   expect(simulation.history.map(({ outcome, why }) => [outcome, why])).toEqual([
     ['failed', 'switched'],
     ['unknown', 'switched'],
   ]);
 });
 
-test.each(bothWays('cp', 'ap'))(
+test.each([
+  ['cp', 'ap'],
+  ['ap', 'cp'],
+] as const)(
   'messages sent just before a switch, at the same instant, are dropped: %s to %s',
   (first, next) => {
     const at = ms(3000);
@@ -203,17 +197,14 @@ test.each(bothWays('cp', 'ap'))(
 );
 
 test('switching between AP and tunable changes only the quorum sizes', () => {
-  const simulation = simulated(
-    runWith('ap', [
-      pay(ms(1000), 'asha', 100),
-      switchTo('tunable', ms(1001)),
-      cut(ms(2000)),
-      pay(ms(3000), 'asha', 50),
-      switchTo('ap', ms(4000)),
-      pay(ms(5000), 'asha', 50),
-    ]),
-    ms(6000),
-  );
+  const simulation = played('ap', ms(6000), [
+    pay(ms(1000), 'asha', 100),
+    switchTo('tunable', ms(1001)),
+    cut(ms(2000)),
+    pay(ms(3000), 'asha', 50),
+    switchTo('ap', ms(4000)),
+    pay(ms(5000), 'asha', 50),
+  ]);
   expect(outcomes(simulation)).toEqual(['ok', 'failed', 'ok']);
   expect(balances(simulation, SOUTH)).toEqual([450, 450]);
 });
@@ -245,31 +236,25 @@ describe('custom quorums that a minority cannot meet, after a switch to AP', () 
 });
 
 test('a replica paused through two mode switches converges after it resumes', () => {
-  const simulation = simulated(
-    runWith('tunable', [
-      pay(ms(1000), 'asha', 100),
-      { kind: 'pause', at: ms(2000), host: 'vashi' },
-      switchTo('cp', ms(3000)),
-      switchTo('tunable', ms(5000)),
-      { kind: 'resume', at: ms(6000), host: 'vashi' },
-    ]),
-    ms(12_000),
-  );
+  const simulation = played('tunable', ms(12_000), [
+    pay(ms(1000), 'asha', 100),
+    { kind: 'pause', at: ms(2000), host: 'vashi' },
+    switchTo('cp', ms(3000)),
+    switchTo('tunable', ms(5000)),
+    { kind: 'resume', at: ms(6000), host: 'vashi' },
+  ]);
   expect(balances(simulation)).toEqual(same(500));
   expect(simulation.measures().convergedAt).toBeGreaterThanOrEqual(ms(6000));
 });
 
 test('switching to the current mode is rejected live, and is a no-op in a scripted run', () => {
-  const simulation = simulated(runWith('cp', []), ms(1000));
+  const simulation = played('cp', ms(1000), []);
   expect(simulation.intervene(switchTo('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(switchTo('ap', ms(1001)))).toBeNull();
   simulation.runUntil(ms(2000));
   expect(simulation.mode('main')).toBe('ap');
   expect(simulation.intervene(switchTo('ap', ms(2001)))).toEqual({ kind: 'changes-nothing' });
-  const twice = simulated(
-    runWith('cp', [switchTo('cp', ms(1000)), pay(ms(2000), 'asha', 1)]),
-    ms(3000),
-  );
+  const twice = played('cp', ms(3000), [switchTo('cp', ms(1000)), pay(ms(2000), 'asha', 1)]);
   expect(outcomes(twice)).toEqual(['ok']);
   expect((twice.replicas[0]!.state as RaftState).term).toBeGreaterThan(0);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation, mumbai, scenarioModelCard, plainRaft } from '../../src/engine/index.ts';
+import { mumbai, scenarioModelCard, plainRaft } from '../../src/engine/index.ts';
 import type {
   Flight,
   Intervention,
@@ -9,7 +9,7 @@ import type {
   Scenario,
 } from '../../src/engine/index.ts';
 import { runOf } from '../engine/runs.ts';
-import { resolved } from './runs.ts';
+import { resolved, simulationOf } from './runs.ts';
 
 const scenarioOf = (run: Partial<Run>): Scenario => resolved(runOf(run));
 
@@ -23,9 +23,12 @@ function crossings(scenario: string): number[] {
       if (a && b && hosts[a.host]!.site !== hosts[b.host]!.site) taken.push(dueAt - sentAt);
     },
   };
-  const simulation = createSimulation(runOf({ scenario, mode: 'ap' }), {
-    observers: () => [observer],
-  });
+  const simulation = simulationOf(
+    { scenario, mode: 'ap' },
+    {
+      observers: () => [observer],
+    },
+  );
   simulation.runUntil(9_000_000);
   return taken.sort((a, b) => a - b);
 }

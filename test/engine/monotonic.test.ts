@@ -10,7 +10,7 @@ import type {
   Scenario,
   ServiceSettings,
 } from '../../src/engine/scenario/types.ts';
-import { blockage, check, ms, pay, runOf, simulated } from './runs.ts';
+import { blockage, check, ms, pay, simulated } from './runs.ts';
 import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 
 const PLACES = ['kochi', 'pune', 'surat'];
@@ -50,7 +50,7 @@ const scenarioWith = (
  * reads.
  */
 function backwards(scenario: Scenario, seed: number): { back: number; all: number } {
-  const simulation = simulated(runOf({ scenario, seed }));
+  const simulation = simulated({ scenario, seed });
   const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
   const back = reads.filter(({ invokedIndex, seen }) =>
     reads.some((other) => other.finishedIndex < invokedIndex && other.seen!.id > seen!.id),
@@ -58,8 +58,7 @@ function backwards(scenario: Scenario, seed: number): { back: number; all: numbe
   return { back: back.length, all: reads.length };
 }
 
-const client = (id: string, site: string): ClientSettings =>
-  clientAt(site, { id, deadline: ms(149) });
+const client = (id: string, site: string) => clientAt(site, { id, deadline: ms(149) });
 
 const busy = (id: string, site: string, readShare: number): ClientSettings => ({
   ...client(id, site),

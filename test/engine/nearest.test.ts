@@ -5,13 +5,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type {
   Intervention,
   ConsistencyLevelName,
   Scenario,
 } from '../../src/engine/scenario/types.ts';
-import { check, ms, runOf, SECOND } from './runs.ts';
+import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
 /** Latency beyond the round trips between cities: the client's round trip, and a tolerance for hops within a city. */
@@ -75,9 +74,10 @@ function measured(
   cut: readonly string[],
 ): (number | null)[] {
   const timeline: Intervention[] = cut.length > 0 ? [{ kind: 'cut', at: 1, fibres: [...cut] }] : [];
-  const simulation = createSimulation(
-    runOf({ scenario: { ...scenarioOf(country, level), timeline }, seed: 1 }),
-  );
+  const simulation = simulationOf({
+    scenario: { ...scenarioOf(country, level), timeline },
+    seed: 1,
+  });
   simulation.scenario.clients.forEach(({ id }) => simulation.intervene(check(8 * SECOND, id)));
   simulation.runUntil(10 * SECOND);
   return simulation.history.map(({ outcome, finishedAt, invokedAt }) =>
@@ -165,9 +165,11 @@ const NEXT = 2 * ms(30) + PHONE;
 
 /** Returns the latencies in µs of reads from the first city, started at the given times. */
 function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
-  const simulation = createSimulation(
-    runOf({ scenario, seed: 1, interventions: at.map((moment) => check(moment, 'of-city-0')) }),
-  );
+  const simulation = simulationOf({
+    scenario,
+    seed: 1,
+    interventions: at.map((moment) => check(moment, 'of-city-0')),
+  });
   simulation.runUntil(scenario.duration);
   return simulation.history.map(({ finishedAt, invokedAt }) => finishedAt - invokedAt);
 }
@@ -202,9 +204,7 @@ test('when one owner is down, a sloppy read asks the other owner before a nearer
     'ONE',
   );
   const main = { ...services['main']!, quorum: 'sloppy', dynamo: { n: 2 } } as const;
-  const simulation = createSimulation(
-    runOf({ scenario: { ...rest, services: { main } }, seed: 1 }),
-  );
+  const simulation = simulationOf({ scenario: { ...rest, services: { main } }, seed: 1 });
   const owners = simulation.keepers('main', 'wallet');
   simulation.intervene({ kind: 'crash', at: SECOND, host: owners[0]! });
   simulation.scenario.clients.forEach(({ id }) => simulation.intervene(check(3 * SECOND, id)));
@@ -224,12 +224,10 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
   );
   const jitter = { kind: 'uniform', min: ms(15), max: ms(25) } as const;
   for (const seed of [1, 2, 3]) {
-    const simulation = createSimulation(
-      runOf({
-        scenario: { ...rest, fibres: fibres.map((fibre) => ({ ...fibre, latency: jitter })) },
-        seed,
-      }),
-    );
+    const simulation = simulationOf({
+      scenario: { ...rest, fibres: fibres.map((fibre) => ({ ...fibre, latency: jitter })) },
+      seed,
+    });
     const orders = new Set<unknown>();
     for (let at = 0; at <= 20 * SECOND; at += SECOND / 10) {
       simulation.runUntil(at);

@@ -1,7 +1,6 @@
 /** An overwritten write counts as lost only if the overwriting side could not have seen it. */
 import { expect, test } from 'vitest';
-import { runOf, SECOND, update } from './runs.ts';
-import { createSimulation } from '../../src/engine/index.ts';
+import { SECOND, simulationOf, update } from './runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
 const announces = (at: number, client: string, amount: number): Intervention =>
@@ -19,9 +18,7 @@ test.each([
 ])(
   'counts a lost write only across a partition: a write overwritten nine seconds later %s',
   (_, interventions, lost) => {
-    const simulation = createSimulation(
-      runOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions }),
-    );
+    const simulation = simulationOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions });
     simulation.runUntil(25 * SECOND);
     const { lostWrites } = simulation.measures();
     expect(lostWrites.filter(({ key }) => key === 'platform').map(({ data }) => data)).toEqual(

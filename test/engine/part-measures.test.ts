@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { runOf, SECOND, simulated } from './runs.ts';
+import { SECOND, simulated, simulationOf } from './runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
 test('measures over all keys of the only service equal the measures of the whole run', () => {
-  const simulation = createSimulation(runOf(TRAINS.runs['cut-ap']!));
+  const simulation = simulationOf(TRAINS.runs['cut-ap']!);
   for (const seconds of [0, 25, 39, 45, 60]) {
     simulation.runUntil(seconds * SECOND);
     const all = simulation.measures();
@@ -19,7 +18,7 @@ test('measures over all keys of the only service equal the measures of the whole
 test('per-key measures show divergence only for the keys that are being written', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
-  const simulation = simulated(runOf({ scenario: { ...scenario, timeline } }), 12 * SECOND);
+  const simulation = simulated({ scenario: { ...scenario, timeline } }, 12 * SECOND);
   const of = (service: string, key: string) =>
     simulation.measures({ service, has: (one) => one === key });
   expect(simulation.measures().agree).toBe(false);

@@ -10,7 +10,7 @@ import { upi } from '../../src/engine/systems/upi/scenario.ts';
 const PAID_AT = 3 * SECOND;
 const LINE = 'bank-bengaluru-line';
 
-const pays: Intervention = update(PAID_AT, 'meera', 'bank-mumbai:meera', {
+const pays = update(PAID_AT, 'meera', 'bank-mumbai:meera', {
   kind: 'act',
   name: 'pay-to',
   fields: { to: 'bank-bengaluru:divya', amount: 300 },
@@ -23,7 +23,7 @@ function played(
   settings: Setting[] = [],
 ): Simulation {
   const all = [pays, ...interventions];
-  return simulated(runOf({ scenario, settings, seed: 5, interventions: all }), until);
+  return simulated({ scenario, settings, seed: 5, interventions: all }, until);
 }
 
 const balance = (simulation: Simulation, key: string): number | null | undefined => {

@@ -102,7 +102,7 @@ describe('a client with a pending payment', () => {
   });
 
   test('learns the outcome from a manual status check if automatic checks are off', () => {
-    const status: Intervention = check(s(50), 'meera', ADDRESS.meera);
+    const status = check(s(50), 'meera', ADDRESS.meera);
     const run = begun([cut(2), pay(3), heal(20), status], [], withoutChecks);
     expect(at(run, 49).tally.pending).toBe(1);
     expect(at(run, 51).tally.pending).toBe(0);
@@ -284,7 +284,7 @@ test('a workload’s payees can be given by address prefix, and a prefix that ma
 test('a scenario written before status checks existed keeps its trace hash', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
-  const run = createSimulation({ ...runOf([], [], scenario), seed: 1 }, { measured: false });
+  const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });
   run.runUntil(scenario.duration);
   expect(run.traceHash()).toBe('f40233c5859cee80');
 });

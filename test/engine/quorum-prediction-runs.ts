@@ -5,7 +5,7 @@ import type {
   Scenario,
   Site,
 } from '../../src/engine/scenario/types.ts';
-import { check, pay, runOf, simulated } from './runs.ts';
+import { check, pay, simulated } from './runs.ts';
 import { clientAt } from './scenarios.ts';
 
 const MS = 1000;
@@ -100,7 +100,7 @@ export interface HostOutcomes {
 export function outcomesUnderCut(topology: Scenario, cut: NamedCut): Map<string, HostOutcomes> {
   const clients = topology.clients.map(({ id }) => id);
   const simulation = simulated(
-    runOf({
+    {
       scenario: topology,
       seed: 1,
       interventions: [
@@ -108,7 +108,7 @@ export function outcomesUnderCut(topology: Scenario, cut: NamedCut): Map<string,
         ...clients.map((id) => check(NOTICED, id)),
         ...clients.map((id) => pay(PAYING, id, 1)),
       ],
-    }),
+    },
     END,
     { measured: false },
   );

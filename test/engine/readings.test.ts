@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { pay, SECOND, simulated } from './runs.ts';
+import { runOf as testRun, pay, SECOND, simulated } from './runs.ts';
 import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
 import { evaluate, simulationFor } from '../../src/engine/reading/evaluate.ts';
 import type { Filter, Reading } from '../../src/engine/reading/types.ts';
@@ -28,7 +28,7 @@ function expectCount(run: Simulation, reading: Reading, wanted: readonly Operati
   expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
 }
 
-const island: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed: 3 });
+const island = testRun({ scenario: 'mumbai-island-cut', mode: 'cp', seed: 3 });
 
 describe('metrics computed from the history', () => {
   const run = at(40, island);

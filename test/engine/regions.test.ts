@@ -3,8 +3,7 @@
  * and without a spare host, while one datacentre is partitioned.
  */
 import { expect, test } from 'vitest';
-import { runOf, SECOND } from './runs.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { SECOND, simulationOf } from './runs.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 import { LEVELS } from './quorum-prediction-runs.ts';
@@ -93,9 +92,10 @@ test.each(cases)(
   'each level is available as expected with $centres datacentres of $machines hosts and $copies replicas, one partitioned',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
-      const simulation = createSimulation(
-        runOf({ scenario: scenarioOf(centres, machines, copies, level), seed: 1 }),
-      );
+      const simulation = simulationOf({
+        scenario: scenarioOf(centres, machines, copies, level),
+        seed: 1,
+      });
       // By 2 s the partition has been detected, so requests fail before any message is sent.
       simulation.scenario.clients.forEach(({ id }, index) => {
         const at = 2 * SECOND + index * 200_000;

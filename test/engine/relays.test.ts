@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
-import { ms, pay, runOf, simulated } from './runs.ts';
+import { ms, pay, simulated } from './runs.ts';
 import { clientAt, scenarioFrom } from './scenarios.ts';
 
 const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
@@ -9,7 +9,7 @@ const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(90
  * Only host a can apply requests. It has no queue and rejects requests while busy. Its own client keeps it busy
  * around the time that c's forwarded request, or its duplicate, arrives.
  */
-const SCENARIO: Scenario = scenarioFrom({
+const SCENARIO = scenarioFrom({
   name: 'relays',
   duration: ms(2000),
   sites: ['a', 'b', 'c'].map((id, lon) => ({ id, lon, lat: 0 })),
@@ -45,7 +45,7 @@ test.each([
   const outcomes = new Set<unknown>();
   for (let seed = 1; seed <= 20; seed++) {
     const scenario = { ...SCENARIO, services: { main: main as Scenario['services'][string] } };
-    const simulation = simulated(runOf({ scenario, seed }), ms(2000));
+    const simulation = simulated({ scenario, seed }, ms(2000));
     const [far, near, seen] = simulation.history;
     const paid = (far!.outcome === 'ok' ? 100 : 0) + (near!.outcome === 'ok' ? 1 : 0);
     expect([seed, seen!.seen?.data]).toEqual([seed, 600 - paid]);

@@ -1,12 +1,7 @@
 import { createSimulation, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
-import type {
-  Change,
-  Intervention,
-  Mode,
-  Run,
-  Scenario,
-  Simulation,
-} from '../../src/engine/index.ts';
+import type { Intervention, Run, Simulation, SimulationOptions } from '../../src/engine/index.ts';
+import type { Change } from '../../src/engine/model.ts';
+import type { Mode, Scenario } from '../../src/engine/scenario/types.ts';
 
 export const ms = (count: number): number => count * 1000;
 export const SECOND = ms(1000);
@@ -25,8 +20,8 @@ export function runOf(changes: Partial<Run>): Run {
 
 type Update = Change | { kind: 'set'; amount: number };
 
-export function update(at: number, client: string, key: string, change: Update): Intervention {
-  return { kind: 'invoke', at, client, act: { kind: 'change', key, change } };
+export function update(at: number, client: string, key: string, change: Update) {
+  return { kind: 'invoke', at, client, act: { kind: 'change', key, change } } as const;
 }
 
 export function pay(at: number, client: string, amount: number): Intervention {
@@ -40,6 +35,11 @@ export function check(at: number, client: string, key = 'wallet'): Intervention 
 export function switchTo(mode: Mode, at: number, service = 'main'): Intervention {
   return { kind: 'switch', at, service, mode };
 }
+
+export const bothWays = (a: string, b: string): [string, string][] => [
+  [a, b],
+  [b, a],
+];
 
 export const outage = (host: string, from: number, to: number): Intervention[] => [
   { kind: 'crash', at: from, host },
@@ -64,12 +64,12 @@ export function valueOf<T>(result: { ok: true; value: T } | { ok: false; problem
 
 export const resolved = (run: Run): Scenario => valueOf(resolveScenario(run));
 
-export function simulated(
-  run: Run,
-  until?: number,
-  options?: Parameters<typeof createSimulation>[1],
-): Simulation {
-  const simulation = createSimulation(run, options);
+export const simulationOf = (changes: Partial<Run>, options?: SimulationOptions): Simulation =>
+  createSimulation(runOf(changes), options);
+
+/** Runs to `until`, or to the end of the scenario. */
+export function simulated(run: Partial<Run>, until?: number, options?: SimulationOptions) {
+  const simulation = simulationOf(run, options);
   simulation.runUntil(until ?? simulation.scenario.duration);
   return simulation;
 }

@@ -3,12 +3,11 @@
  * here use the services' stored numbers and the clients' replies, and none of the engine's measures.
  */
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
 import { flipkart } from '../../src/engine/systems/flipkart/scenario.ts';
 import { microservices } from '../../src/engine/systems/microservices/scenario.ts';
-import { blockage, ms, outage, partition, runOf, SECOND } from './runs.ts';
+import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
 /** A wrong setting must be exposed by one of this many schedules. */
@@ -143,7 +142,7 @@ describe.each([
     ];
     const interventions = faultsOf(scenario, seed).toSorted((a, b) => a.at - b.at);
     const options = { measured: false, chronicle: false };
-    const run = createSimulation(runOf({ scenario, settings, seed, interventions }), options);
+    const run = simulationOf({ scenario, settings, seed, interventions }, options);
     // By then each restarted host has replayed its log, and each client has its reply or has timed out.
     run.runUntil(FAULTS_UNTIL + 2 * SECOND);
     while (!isSettled(run) && run.now < GIVE_UP_AT) run.runUntil(run.now + SECOND);

@@ -3,7 +3,6 @@ import { judgeLinearizable, LinearizabilityJudge } from '../../src/engine/index.
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
 import { litmus } from '../property/litmus.ts';
 import { recordedFrom } from '../property/random-histories.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 function whole(process: number, f: string, asked: unknown, answered: unknown, key: string) {
   return [
@@ -68,8 +67,14 @@ test('with two violating objects, the earlier violation is reported', () => {
   // The same holds for violations one event apart, whichever object is searched first.
   const [call, end] = late;
   const [earlyCall, earlyEnd] = whole(3, 'dequeue', null, 7, 'b');
-  for (const calls of bothWays(call!, earlyCall!)) {
-    for (const ends of bothWays(end!, earlyEnd!)) {
+  for (const calls of [
+    [call!, earlyCall!],
+    [earlyCall!, call!],
+  ]) {
+    for (const ends of [
+      [end!, earlyEnd!],
+      [earlyEnd!, end!],
+    ]) {
       expect(judgeLinearizable(queues([...calls, ...ends])).firstBad).toBe(2);
     }
   }

@@ -8,7 +8,7 @@ import type {
   Scenario,
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { ISLAND, ms, pay, runOf, simulated } from './runs.ts';
+import { ISLAND, ms, pay, simulated } from './runs.ts';
 import { forAll } from '../for-all.ts';
 
 const CUT = ms(2000);
@@ -44,7 +44,7 @@ function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal]
     services: { main },
     timeline: [...timeline],
   };
-  const { verdict, why } = modelReportOfRun(simulated(runOf({ scenario }))).rungs.eventual;
+  const { verdict, why } = modelReportOfRun(simulated({ scenario })).rungs.eventual;
   return why === null ? verdict : `${verdict}: ${why}`;
 }
 
@@ -86,7 +86,7 @@ describe('eventual consistency is undecided', () => {
       services: { main },
       timeline: [...during, heal],
     };
-    const { rungs } = modelReportOfRun(simulated(runOf({ scenario })));
+    const { rungs } = modelReportOfRun(simulated({ scenario }));
     expect(rungs.eventual.why).toBe('unsettled');
   });
 });

@@ -1,9 +1,8 @@
 import { simulateRun } from '../../src/cli/report.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
-import { check, ms, runOf, update } from './runs.ts';
+import { bothWays, check, ms, runOf, update } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 export const HOSTS = ['north', 'east', 'west'];
 
@@ -50,7 +49,7 @@ export const isolation = (
 ): Intervention => ({
   kind,
   at: ms(at),
-  pairs: others.flatMap((other): [string, string][] => bothWays(host, other)),
+  pairs: others.flatMap((other) => bothWays(host, other)),
 });
 
 export function reported(

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
-import type { ClientSettings, Run, Scenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { clientAt, constant, openLoop } from './scenarios.ts';
 
 function twoServices(): Scenario {
   const { main } = mumbai.services;
   const crowd = mumbai.hosts.flatMap(({ id, site }) =>
-    (['money', 'feed'] as const).map((service): ClientSettings =>
+    (['money', 'feed'] as const).map((service) =>
       clientAt(site, {
         id: `${service}-${id}`,
         service,
@@ -36,7 +36,7 @@ function twoServices(): Scenario {
   };
 }
 
-const run: Run = runOf({ scenario: twoServices(), seed: 2 });
+const run = runOf({ scenario: twoServices(), seed: 2 });
 
 test('Raft and Dynamo services on the same hosts keep their own guarantees through a partition and a crash', () => {
   const simulation = simulated(run, 15 * SECOND);

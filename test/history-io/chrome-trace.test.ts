@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { ChromeTrace } from '../../src/history-io/chrome-trace.ts';
-import { check, ms, pay, runOf, simulated } from '../engine/runs.ts';
+import { check, ms, pay, runOf, simulated, simulationOf } from '../engine/runs.ts';
 import { breachesOf } from './trace-format.ts';
 
 const FAULTS: Run['interventions'] = [
@@ -70,9 +70,12 @@ describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
 
   test('labels clients and hosts with the given display names and their ids', () => {
     const named = new ChromeTrace({ asha: 'Asha', 'nariman-point': 'Nariman Point' });
-    const again = createSimulation(runOf({ mode, interventions: FAULTS }), {
-      observers: () => [named.log],
-    });
+    const again = simulationOf(
+      { mode, interventions: FAULTS },
+      {
+        observers: () => [named.log],
+      },
+    );
     named.record(again, ms(1200));
     const actual = named.events(again);
     const threads = actual.filter(({ ph }) => ph === 'M').map(({ args }) => args);
@@ -83,7 +86,7 @@ describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
   });
 
   test('does not affect the traced run', () => {
-    const plain = simulated(runOf({ mode, interventions: FAULTS }), ms(3000));
+    const plain = simulated({ mode, interventions: FAULTS }, ms(3000));
     expect(simulation.traceHash()).toBe(plain.traceHash());
   });
 });

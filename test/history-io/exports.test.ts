@@ -76,7 +76,7 @@ test.each(CASES)(
     });
     fc.assert(
       fc.property(faults, ({ seed, cut, at, lasts }) => {
-        const interventions: Intervention[] = partition(cut, at, at + lasts);
+        const interventions = partition(cut, at, at + lasts);
         const until = process.env['PROVE'] ? 60 * SECOND : 5 * SECOND;
         const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
         const { linearizable, unchecked } = report.consistency;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
-import { outage, runOf, simulated } from '../engine/runs.ts';
+import { outage, simulated } from '../engine/runs.ts';
 import { clientAt, constant, openLoop, scenarioFrom } from '../engine/scenarios.ts';
 
 const MS = 1000;
@@ -47,7 +47,7 @@ function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[]
   });
 }
 
-const played = (scenario: Scenario): Simulation => simulated(runOf({ scenario, seed: 3 }));
+const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3 });
 
 test('a payment takes one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
@@ -62,9 +62,7 @@ test('no acknowledged write is lost when all hosts crash, whatever the timing', 
   // acknowledge a write with just one durable replica.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
-    const timeline = PLACES.flatMap((host, i): Intervention[] =>
-      outage(host, (at + 2 * i) * MS, (at + 300) * MS),
-    );
+    const timeline = PLACES.flatMap((host, i) => outage(host, (at + 2 * i) * MS, (at + 300) * MS));
     const simulation = played(slowDiskScenario([100, 5, 100], 150 * MS, timeline));
     const { log } = simulation.replicas[0]!.state as RaftState;
     const logged = new Set(

@@ -5,16 +5,14 @@
  * Raft takes a round trip to the leader, plus the leader's round trip to the fifth nearest of the nine replicas.
  */
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type {
   Intervention,
   ConsistencyLevelName,
   Scenario,
   ServiceSettings,
 } from '../../src/engine/scenario/types.ts';
-import { ms, runOf } from '../engine/runs.ts';
+import { bothWays, ms, simulationOf } from '../engine/runs.ts';
 import { constant, scenarioFrom } from '../engine/scenarios.ts';
-import { bothWays } from '../../src/ui/text/host-pairs.ts';
 
 const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 type City = (typeof CITIES)[number];
@@ -90,9 +88,7 @@ const off = (city: City): Intervention => ({
 const apart = (one: City, other: City): Intervention => ({
   kind: 'block',
   at: FAULT_AT,
-  pairs: hostsOf(one).flatMap((a) =>
-    hostsOf(other).flatMap((b): [string, string][] => bothWays(a, b)),
-  ),
+  pairs: hostsOf(one).flatMap((a) => hostsOf(other).flatMap((b) => bothWays(a, b))),
 });
 
 function median(times: readonly number[]): number {
@@ -106,9 +102,7 @@ interface Measured {
 
 /** Median latency per city of requests started after SETTLED. Null if none succeeded. */
 function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]): Measured {
-  const simulation = createSimulation(
-    runOf({ scenario: threeCityScenario(service, faults), seed: 1 }),
-  );
+  const simulation = simulationOf({ scenario: threeCityScenario(service, faults), seed: 1 });
   simulation.runUntil(END);
   const inCity = (reads: boolean, place: number): number | null => {
     const asked = simulation.history.filter(

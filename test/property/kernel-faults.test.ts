@@ -169,7 +169,7 @@ test('clock skew affects `now` but never `steady`', () => {
   const seen: [number, number | undefined][] = [];
   const clock: ReplicaScript = (_state, input) => void seen.push([input.now, input.steady]);
   const stage = two([10, 300], [{ kind: 'skew', at: 200, host: 1, offset: -5000 }]);
-  const {} = runKernel(1000, { ...stage, acts: [sender(1, 10, 300), clock] });
+  runKernel(1000, { ...stage, acts: [sender(1, 10, 300), clock] });
   expect(seen).toEqual([
     [0, 0],
     [110, 110],

@@ -4,10 +4,10 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { outage, partition, runOf, SECOND } from '../engine/runs.ts';
+import { outage, partition, SECOND, simulationOf } from '../engine/runs.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
-import { createSimulation, judgeLinearizable } from '../../src/engine/index.ts';
+import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { runHistories } from '../../src/history-io/run-histories.ts';
 import { forAll } from '../for-all.ts';
@@ -15,9 +15,12 @@ import { forAll } from '../for-all.ts';
 const RUNS = process.env['PROVE'] ? 1000 : 50;
 
 const begin = (mode: Mode, seed: number, interventions: Intervention[]): Simulation =>
-  createSimulation(runOf({ scenario: 'mumbai-island-cut', mode, seed, interventions }), {
-    measured: false,
-  });
+  simulationOf(
+    { scenario: 'mumbai-island-cut', mode, seed, interventions },
+    {
+      measured: false,
+    },
+  );
 const { scenario } = begin('cp', 1, []);
 const fibres = scenario.fibres.map(({ id }) => id);
 const hosts = scenario.hosts.map(({ id }) => id);
@@ -28,13 +31,13 @@ const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
     weight: 3,
     arbitrary: fc
       .record({ at: moment, last: moment, some: fc.subarray(fibres, { minLength: 2 }) })
-      .map(({ at, last, some }): Intervention[] => partition(some, at, at + last)),
+      .map(({ at, last, some }) => partition(some, at, at + last)),
   },
   {
     weight: 1,
     arbitrary: fc
       .record({ at: moment, last: moment, host: fc.constantFrom(...hosts) })
-      .map(({ at, last, host }): Intervention[] => outage(host, at, at + last)),
+      .map(({ at, last, host }) => outage(host, at, at + last)),
   },
 );
 const runs = fc.record({

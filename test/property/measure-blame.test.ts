@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { outage, runOf, SECOND, simulated } from '../engine/runs.ts';
 import { MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
-import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
+import type { Run } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 400 : 5;
@@ -48,9 +48,7 @@ const dynamoRuns = fc
       { path: 'services.main.dynamo.stamp', value: rest.stamp },
       ...MUMBAI_FIBRES.map(({ id }) => ({ path: `fibres.${id}.loss`, value: loss })),
     ];
-    const interventions = crashes.flatMap(({ host, at }): Intervention[] =>
-      outage(host, at, at + 3 * SECOND),
-    );
+    const interventions = crashes.flatMap(({ host, at }) => outage(host, at, at + 3 * SECOND));
     const scenario = 'mumbai-island-cut';
     return runOf({ scenario, mode, settings, seed, interventions });
   });
@@ -106,7 +104,7 @@ test('a write rejected on arrival is reported as replaced by the concurrent writ
 });
 
 test('violations are attributed to skew when a clock is an hour ahead', () => {
-  const run: Run = runOf({
+  const run = runOf({
     scenario: {
       ...mumbaiIslandCut,
       timeline: [],

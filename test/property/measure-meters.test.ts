@@ -64,7 +64,7 @@ class Witness implements Observer {
   }
 }
 
-const CRASH: Intervention[] = outage('bkc', 15 * SECOND, 22 * SECOND);
+const CRASH = outage('bkc', 15 * SECOND, 22 * SECOND);
 
 function watched(mode: Mode): {
   simulation: Simulation;

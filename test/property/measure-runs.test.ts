@@ -21,10 +21,10 @@ const moment = fc.integer({ min: SECOND / 2, max: 7 * SECOND });
 const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
   fc
     .record({ at: moment, last: moment, some: fc.subarray(fibres, { minLength: 1 }) })
-    .map(({ at, last, some }): Intervention[] => partition(some, at, at + last)),
+    .map(({ at, last, some }) => partition(some, at, at + last)),
   fc
     .record({ at: moment, last: moment, host: fc.constantFrom(...hosts) })
-    .map(({ at, last, host }): Intervention[] => outage(host, at, at + last)),
+    .map(({ at, last, host }) => outage(host, at, at + last)),
 );
 const runs = fc.record({
   mode: fc.constantFrom('cp', 'ap', 'tunable'),

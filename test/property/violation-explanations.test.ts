@@ -18,7 +18,7 @@ import type {
   RecordedOperation,
   Simulation,
 } from '../../src/engine/index.ts';
-import { runOf, simulated } from '../engine/runs.ts';
+import { simulated } from '../engine/runs.ts';
 import { historyFrom, linearizable } from './checker-oracle.ts';
 import { historyOf } from './history-records.ts';
 import { litmus } from './litmus.ts';
@@ -218,7 +218,7 @@ test.each<[string, Mode]>([
 ])(
   'every violation in a run with background traffic has a true explanation: %s, %s',
   (scenario, mode) => {
-    const simulation: Simulation = simulated(runOf({ scenario, mode, seed: 3 }), 20_000_000);
+    const simulation: Simulation = simulated({ scenario, mode, seed: 3 }, 20_000_000);
     const { violations } = simulation.measures();
     expect(violations.length).toBeGreaterThan(5);
     for (const violation of violations) {

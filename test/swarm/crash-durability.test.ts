@@ -56,7 +56,7 @@ function crashes(seed: number): Intervention[] {
     const back = at + uniformInteger(20_000, 700_000, draw(crash, 1));
     const power = draw(crash, 2) < 0.4;
     const hosts = mumbai.hosts.filter((_host, i) => power || draw(crash, 3 + i) < 0.4);
-    return hosts.flatMap(({ id: host }): Intervention[] => outage(host, at, back));
+    return hosts.flatMap(({ id: host }) => outage(host, at, back));
   }).flat();
 }
 

@@ -2,7 +2,7 @@
  * A random Dynamo run on the Mumbai topology. The seed picks consistency levels, read repair, disks, loss, cuts
  * and crashes. At REPAIRED_AT all faults heal and clients stop, leaving time to converge.
  */
-import { runOf, SECOND, simulated } from '../engine/runs.ts';
+import { SECOND, simulated } from '../engine/runs.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
@@ -79,7 +79,7 @@ export function runRandomDynamo(seed: number, knobs: Knobs): Simulation {
     })),
     timeline: faults(random, knobs),
   };
-  return simulated(runOf({ scenario, seed }), END);
+  return simulated({ scenario, seed }, END);
 }
 
 export function states(simulation: Simulation): DynamoState[] {

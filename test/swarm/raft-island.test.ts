@@ -7,7 +7,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { ClientRequest } from '../../src/engine/scenario/types.ts';
-import { runOf, simulated } from '../engine/runs.ts';
+import { simulated } from '../engine/runs.ts';
 
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
@@ -20,7 +20,7 @@ const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
 
-const start = (seed: number): Simulation => simulated(runOf({ mode: 'cp', seed }), 3000 * MS);
+const start = (seed: number): Simulation => simulated({ mode: 'cp', seed }, 3000 * MS);
 
 function leaders(simulation: Simulation): number[] {
   return simulation.replicas

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { KINDS } from '../../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
-import type { Intervention, Run, Scenario, Simulation } from '../../../src/engine/index.ts';
+import type { Intervention, Scenario, Simulation } from '../../../src/engine/index.ts';
 import { composeSimulation } from '../../../src/engine/scenario/compose.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
@@ -135,7 +135,7 @@ export function threeCityScenario(services: Services): Scenario {
 }
 
 export function started(scenario: Scenario, seed = 1, kinds: Kinds = {}): Simulation {
-  const run: Run = runOf({ scenario, seed });
+  const run = runOf({ scenario, seed });
   const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, ...kinds }) };
   return composeSimulation(run, resolved(run), parts, { measured: false });
 }

@@ -243,7 +243,7 @@ export class Cluster {
     const outbox = this.outboxes[replica]!;
     dynamoProtocol.step(state, input, this.config, {
       send: (to, message) => outbox.push({ kind: 'send', flight: { from: replica, to, message } }),
-      setTimer(timer, min, max) {
+      setTimer: (timer, min, max) => {
         this.timers[replica]!.set(timer, this.now + min);
         if (/^(operation|paxos\/back-off)\//.test(timer))
           this.log.push(`  timer ${describe.timer(timer, min, max)}`);
@@ -253,7 +253,7 @@ export class Cluster {
       persist: (record, wait = true) => outbox.push({ kind: 'persist', record, wait }),
       persistMeanwhile: () => false,
       call: () => {},
-      note(note) {
+      note: (note) => {
         this.notes.push({ replica, note });
         this.log.push(`  # n${replica} ${describe.note(note)}`);
       },

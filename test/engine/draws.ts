@@ -1,0 +1,17 @@
+import { expect } from 'vitest';
+import type { Run } from '../../src/engine/index.ts';
+import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
+import { simulated } from './runs.ts';
+
+/** Returns a run's random draws by name, and its requests. A repeated draw must give the same value. */
+export function drawsAndRequests(run: Run, until: number) {
+  const drawn = new Map<string, number>();
+  const recorder = ({ purpose, key, value }: RecordedDraw): void => {
+    const name = `${purpose} ${key.join()}`;
+    expect(drawn.get(name) ?? value).toBe(value);
+    drawn.set(name, value);
+  };
+  const { history } = simulated(run, until, { recorder });
+  const asked = history.map((one) => [one.id, one.op, one.invokedAt, one.deadline, one.place]);
+  return { drawn, asked };
+}
