@@ -6,6 +6,7 @@ import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN } from '../../src/engine/index.ts';
 import { command, commandJson, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
+import { runs } from './many-runs.ts';
 
 const { folder } = scratchFolder();
 beforeAll(() => command(['simulate', '--list']));
@@ -173,14 +174,13 @@ describe('simulate: a single run', () => {
 
 describe('simulate --runs', () => {
   test('aggregates the same results as single runs with consecutive seeds', async () => {
-    const many = await commandJson<BatchReport>(
-      ...CUT,
+    const many = await runs(
+      'mumbai-island-cut',
+      3,
       '--mode',
       'ap',
       '--seed',
       '5',
-      '--runs',
-      '3',
       '--until',
       '15s',
     );
@@ -212,14 +212,7 @@ describe('simulate --runs', () => {
   });
 
   test('excludes null values from the statistics', async () => {
-    const many = await commandJson<BatchReport>(
-      'simulate',
-      'mumbai',
-      '--runs',
-      '2',
-      '--until',
-      '1s',
-    );
+    const many = await runs('mumbai', 2, '--until', '1s');
     expect(many.metrics['availability.overall']).toBeUndefined();
     expect(many.pooled['latencyMs.read']).toBeNull();
     expect(many.metrics['raft.firstLeaderMs']!.count).toBe(2);

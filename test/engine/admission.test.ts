@@ -6,7 +6,7 @@ import type { Reading } from '../../src/engine/reading/types.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
-import { ms, runOf, simulated } from './runs.ts';
+import { ms, outcomes, runOf, simulated } from './runs.ts';
 import { HOSTS, pays, triangle } from './small.ts';
 import { openLoop } from './scenarios.ts';
 
@@ -19,8 +19,6 @@ function ran(
   const run = simulated({ scenario, interventions, ...more }, ms(until));
   return Object.assign(run, { read: (reading: Reading) => evaluate(reading, run).value });
 }
-
-const outcomes = ({ history }: ReturnType<typeof ran>) => history.map(({ outcome }) => outcome);
 
 /** Clients with a deadline of 500 ms, who retry after 1 s and then after 2 s. */
 function retrying(id: 'same' | 'new', service: Partial<ServiceSettings> = {}): Scenario {

@@ -206,42 +206,31 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ kind: fc.constant('cut'), at, fibres: someFibres }),
   fc.record({ kind: fc.constant('heal'), at, fibres: someFibres }),
 );
+const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
 test('a run with random faults has the same hash when cloned or replayed from its link', () => {
-  forAll(
-    RUNS,
-    fc.constantFrom(...MODES),
-    fc.array(anything, { minLength: 4, maxLength: 14 }),
-    fc.nat(1000),
-    at,
-    (mode, acts, seed, when) => {
-      const ordered = acts.toSorted((a, b) => a.at - b.at);
-      const faultyRun = run(mode, ordered, seed);
-      const straight = simulated(faultyRun, when);
-      const fork = straight.clone();
-      const hash = ended(straight, 15 * SECOND);
-      expect(ended(fork, 15 * SECOND)).toBe(hash);
-      expect(fork.measures()).toEqual(straight.measures());
-      const link = encodeLink({ run: faultyRun, playhead: 0 });
-      if (!link.ok) throw new Error(link.problem.kind);
-      const decoded = decodeLink(link.value);
-      if (!decoded.ok) throw new Error(decoded.problem.kind);
-      expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
-      const { sent, delivered, lost } = straight.messages;
-      expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
-    },
-  );
+  forAll(RUNS, fc.constantFrom(...MODES), schedules, fc.nat(1000), at, (mode, acts, seed, when) => {
+    const ordered = acts.toSorted((a, b) => a.at - b.at);
+    const faultyRun = run(mode, ordered, seed);
+    const straight = simulated(faultyRun, when);
+    const fork = straight.clone();
+    const hash = ended(straight, 15 * SECOND);
+    expect(ended(fork, 15 * SECOND)).toBe(hash);
+    expect(fork.measures()).toEqual(straight.measures());
+    const link = encodeLink({ run: faultyRun, playhead: 0 });
+    if (!link.ok) throw new Error(link.problem.kind);
+    const decoded = decodeLink(link.value);
+    if (!decoded.ok) throw new Error(decoded.problem.kind);
+    expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
+    const { sent, delivered, lost } = straight.messages;
+    expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
+  });
 });
 
 test('Raft stays linearizable under random faults', () => {
-  forAll(
-    RUNS * 3,
-    fc.array(anything, { minLength: 4, maxLength: 14 }),
-    fc.nat(1000),
-    (acts, seed) => {
-      const ordered = acts.toSorted((a, b) => a.at - b.at);
-      const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);
-      expect(simulation.measures().verdict).not.toBe('violated');
-    },
-  );
+  forAll(RUNS * 3, schedules, fc.nat(1000), (acts, seed) => {
+    const ordered = acts.toSorted((a, b) => a.at - b.at);
+    const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);
+    expect(simulation.measures().verdict).not.toBe('violated');
+  });
 });

@@ -82,21 +82,17 @@ test('with random injected replies under load, a clone has the same hash and mea
     ),
     { minLength: 4, maxLength: 12 },
   );
-  forAll(
-    process.env['PROVE'] ? 500 : 6,
-    acts,
-    fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
-    (drawn, mode) => {
-      const run = runWith(
-        drawn.toSorted((a, b) => a.at - b.at),
-        mode,
-      );
-      const whole = createSimulation({ ...run, settings: [{ path: 'crowd.size', value: 6 }] });
-      whole.runUntil(ms(1500));
-      const clone = whole.clone();
-      for (const one of [whole, clone]) one.runUntil(ms(5000));
-      expect(clone.traceHash()).toBe(whole.traceHash());
-      expect(clone.measures()).toEqual(whole.measures());
-    },
-  );
+  const runs = process.env['PROVE'] ? 500 : 6;
+  forAll(runs, acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
+    const run = runWith(
+      drawn.toSorted((a, b) => a.at - b.at),
+      mode,
+    );
+    const whole = createSimulation({ ...run, settings: [{ path: 'crowd.size', value: 6 }] });
+    whole.runUntil(ms(1500));
+    const clone = whole.clone();
+    for (const one of [whole, clone]) one.runUntil(ms(5000));
+    expect(clone.traceHash()).toBe(whole.traceHash());
+    expect(clone.measures()).toEqual(whole.measures());
+  });
 });

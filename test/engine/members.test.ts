@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Intervention, RaftScenarioSettings, Simulation } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { ISLAND, ms, pay, simulated } from './runs.ts';
+import { ISLAND, ms, outcomes, pay, simulated } from './runs.ts';
 
 const ALL = mumbai.hosts.map(({ id }) => id);
 const SOUTH = ['nariman-point', 'worli'];
@@ -32,7 +32,6 @@ function cutOff(
   return simulated({ scenario, interventions: acts.toSorted((a, b) => a.at - b.at) }, ms(9000));
 }
 
-const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
 const groupsOf = ({ replicas }: Simulation) =>
   replicas.map(({ state }) => (state as RaftState).configuration.groups);
 

@@ -15,7 +15,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
 import { groupsIn } from '../../src/worker/shared/groups.ts';
-import { check, ISLAND, ms, pay, resolved, runOf, simulated, switchTo } from './runs.ts';
+import { check, ISLAND, ms, outcomes, pay, resolved, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';
 
 const SOUTH = [0, 1];
@@ -35,7 +35,6 @@ const composedOf = (run: Run, parts: FullEngineParts): Simulation =>
   composeSimulation(run, resolved(run), parts);
 const balances = (simulation: Simulation, slots = ALL) =>
   slots.map((slot) => simulation.held(slot, 'wallet')?.data);
-const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
 const same = (balance: number) => ALL.map(() => balance);
 
 describe('a mode switch while the island city is partitioned', () => {

@@ -203,21 +203,17 @@ test('under random faults, balances plus money in transit are conserved at all t
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
     pay(time, friends[i % 3], friends[(i + 1) % 3]),
   );
-  forAll(
-    process.env['PROVE'] ? 300 : 6,
-    flow,
-    fc.array(trouble, { minLength: 2, maxLength: 6 }),
-    (kind, troubles) => {
-      const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
-      const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
-      for (let now = s(1); now <= s(60); now += s(0.05)) {
-        run.runUntil(now);
-        expect(moneyIn(run)?.made ?? 0).toBe(0);
-      }
-      expect(moneyIn(run)).toMatchObject({ onTheWay: 0, made: 0 });
-      expect(openIn(run)).toEqual([]);
-    },
-  );
+  const someTroubles = fc.array(trouble, { minLength: 2, maxLength: 6 });
+  forAll(process.env['PROVE'] ? 300 : 6, flow, someTroubles, (kind, troubles) => {
+    const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
+    const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
+    for (let now = s(1); now <= s(60); now += s(0.05)) {
+      run.runUntil(now);
+      expect(moneyIn(run)?.made ?? 0).toBe(0);
+    }
+    expect(moneyIn(run)).toMatchObject({ onTheWay: 0, made: 0 });
+    expect(openIn(run)).toEqual([]);
+  });
 });
 
 describe('the payment properties that the randomized (swarm) tests check', () => {

@@ -73,3 +73,5 @@ export function simulated(run: Partial<Run>, until?: number, options?: Simulatio
   simulation.runUntil(until ?? simulation.scenario.duration);
   return simulation;
 }
+
+export const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);

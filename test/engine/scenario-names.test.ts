@@ -46,9 +46,8 @@ test('a scenario with Unicode and spaces in its names has the same trace hash an
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');
   expect(decodeLink(encoded.value)).toMatchObject({ ok: true, value: { run } });
-  const hashes = [runOfDraft(scenario), runOfDraft(mumbai)].map((each) => {
-    const simulation = simulated(each, 5_000_000);
-    return simulation.traceHash();
-  });
+  const hashes = [runOfDraft(scenario), runOfDraft(mumbai)].map((each) =>
+    simulated(each, 5_000_000).traceHash(),
+  );
   expect(hashes[0]).toBe(hashes[1]);
 });

@@ -115,15 +115,17 @@ describe('eventual consistency is violated', () => {
 });
 
 test('a correct system never violates eventual consistency, whenever its run ends', () => {
+  const duration = fc.integer({ min: ms(100), max: ms(30_000) });
+  const intervals = fc.record({
+    hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),
+    antiEntropyInterval: fc.constantFrom(0, ms(500), ms(5000)),
+    suspectAfter: fc.integer({ min: ms(200), max: ms(3000) }),
+  });
   forAll(
     60,
     fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
-    fc.integer({ min: ms(100), max: ms(30_000) }),
-    fc.record({
-      hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),
-      antiEntropyInterval: fc.constantFrom(0, ms(500), ms(5000)),
-      suspectAfter: fc.integer({ min: ms(200), max: ms(3000) }),
-    }),
+    duration,
+    intervals,
     (mode, at, dynamo) => {
       expect(['ok', NOT_YET]).toContain(eventually({ at, mode, dynamo }));
     },

@@ -104,15 +104,11 @@ test('a corrupt file gives the same well-formed result for any chunk size', () =
 test.each(['jsonl', 'edn'] as const)(
   'a truncated %s file is rejected, not checked in part',
   (format) => {
-    forAll(
-      FILES / 5,
-      historyArbitrary,
-      fc.double({ min: 0, max: 1, noNaN: true }),
-      (history, share) => {
-        const whole = writeHistories([history], format).trimEnd();
-        const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
-        expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
-      },
-    );
+    const fraction = fc.double({ min: 0, max: 1, noNaN: true });
+    forAll(FILES / 5, historyArbitrary, fraction, (history, share) => {
+      const whole = writeHistories([history], format).trimEnd();
+      const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
+      expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
+    });
   },
 );

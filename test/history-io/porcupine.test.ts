@@ -181,25 +181,22 @@ test('verdicts for MIT 6.5840’s versioned store match brute force', () => {
   const isSensible = ({ isPut, err, version }: Step): boolean =>
     isPut ? err !== 'ErrNoKey' || version > 0 : err === 'ErrNoKey' || (err === 'OK' && version > 0);
   const verdicts = new Set<string>();
-  forAll(
-    process.env['PROVE'] ? 30_000 : 2000,
-    fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 }),
-    (steps) => {
-      fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
-      const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
-        const [some, none] = [
-          { Value: value, Version: version },
-          { Value: '', Version: 0 },
-        ];
-        const Input = { Op: isPut ? 1 : 0, Key: 'k', ...(isPut ? some : none) };
-        const Output = { ...(isPut || err !== 'OK' ? none : some), Err: err };
-        return JSON.stringify({ ClientId, Input, Call: call, Output, Return: call + lasts });
-      });
-      const verdict = recordVerdict(judgeRecord(read(lines.join('\n'))[0]!));
-      verdicts.add(verdict);
-      expect(verdict).toBe(hasOrder(steps, '', 0) ? 'ok' : 'violated');
-    },
-  );
+  const sensibleSteps = fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 });
+  forAll(process.env['PROVE'] ? 30_000 : 2000, sensibleSteps, (steps) => {
+    fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
+    const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
+      const [some, none] = [
+        { Value: value, Version: version },
+        { Value: '', Version: 0 },
+      ];
+      const Input = { Op: isPut ? 1 : 0, Key: 'k', ...(isPut ? some : none) };
+      const Output = { ...(isPut || err !== 'OK' ? none : some), Err: err };
+      return JSON.stringify({ ClientId, Input, Call: call, Output, Return: call + lasts });
+    });
+    const verdict = recordVerdict(judgeRecord(read(lines.join('\n'))[0]!));
+    verdicts.add(verdict);
+    expect(verdict).toBe(hasOrder(steps, '', 0) ? 'ok' : 'violated');
+  });
   expect(verdicts.size).toBe(2);
 });
 

@@ -80,8 +80,7 @@ test('a retried read is answered again while other replicas have not yet replied
   const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;
-  nodes.deliver(0, 1);
-  nodes.deliver(1, 0);
+  nodes.exchange(0, 1);
   expect(answers()).toBe(1);
   nodes.retry(0, id, dynamo.read());
   nodes.deliverAll();
@@ -98,10 +97,7 @@ test('a read repair acknowledged after its read timed out sends no second reply'
   nodes.drop(0, 2);
   nodes.deliverAll();
   const id = nodes.invoke(0, dynamo.read());
-  for (const replica of [1, 2]) {
-    nodes.deliver(0, replica);
-    nodes.deliver(replica, 0);
-  }
+  for (const replica of [1, 2]) nodes.exchange(0, replica);
   nodes.deliver(0, 2, 'read-repair');
   nodes.timeout(0, `operation/${id}`);
   const answered = nodes.log.filter((line) => line.includes('answer')).length;

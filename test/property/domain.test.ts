@@ -6,11 +6,10 @@ import { judgeSet, judgeUniqueIds } from '../../src/engine/checker/domain/collec
 import { judgeCounter } from '../../src/engine/checker/domain/counter.ts';
 import { judgeRecordedDomain } from '../../src/engine/checker/domain/judge.ts';
 import { operationsOf } from '../../src/engine/history/recorded.ts';
-import type { RecordedEvent } from '../../src/engine/history/recorded.ts';
 import { asciiHistory } from './ascii-histories.ts';
 import { litmus } from './litmus.ts';
 import { forAll } from '../for-all.ts';
-import { done, eventsOfRows } from './history-rows.ts';
+import { didRead, done, eventsOfRows } from './history-rows.ts';
 import type { Row } from './history-rows.ts';
 
 const operationsFrom = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
@@ -23,9 +22,9 @@ describe('bank invariant', () => {
     const operations = operationsFrom(
       ...done(1, 'transfer', move('b', 'c', 20)),
       [1, 'invoke', 'transfer', move('a', 'b', 10)],
-      ...done(2, 'read', null, { a: 40, b: 30, c: 20 }),
+      ...didRead(2, { a: 40, b: 30, c: 20 }),
       [1, 'ok', 'transfer', move('a', 'b', 10)],
-      ...done(2, 'read', null, { a: 40, b: 40, c: 20 }),
+      ...didRead(2, { a: 40, b: 40, c: 20 }),
     );
     const { verdict, checked, breaches, first } = judgeBank(init, operations);
     expect([verdict, checked, breaches]).toEqual(['violated', 2, 1]);
@@ -34,8 +33,8 @@ describe('bank invariant', () => {
 
   test('reads are compared with the configured total, not with the first read', () => {
     const operations = operationsFrom(
-      ...done(1, 'read', null, { a: 50, b: 40, c: 0 }),
-      ...done(1, 'read', null, { a: 50, b: 50, c: 0 }),
+      ...didRead(1, { a: 50, b: 40, c: 0 }),
+      ...didRead(1, { a: 50, b: 50, c: 0 }),
     );
     expect(judgeBank(init, operations)).toMatchObject({ breaches: 1, first: { at: 0 } });
     expect(judgeBank(init, operations, { total: 90 })).toMatchObject({ first: { at: 1 } });
@@ -43,21 +42,21 @@ describe('bank invariant', () => {
 
   test('reports the first and the worst violation separately', () => {
     const operations = operationsFrom(
-      ...done(1, 'read', null, { a: 49, b: 50, c: 0 }),
-      ...done(1, 'read', null, { a: 10, b: 50, c: 0 }),
-      ...done(1, 'read', null, { a: 48, b: 50, c: 0 }),
+      ...didRead(1, { a: 49, b: 50, c: 0 }),
+      ...didRead(1, { a: 10, b: 50, c: 0 }),
+      ...didRead(1, { a: 48, b: 50, c: 0 }),
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
     // When choosing the worst violation, a missing account counts as a deviation of 0, and the first of equal
     // deviations wins.
-    const missing = done(1, 'read', null, { a: 50, b: 50 });
-    const less = done(1, 'read', null, { a: 49, b: 50, c: 0 });
+    const missing = didRead(1, { a: 50, b: 50 });
+    const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
   });
 
   test('detects a missing account, and a negative balance unless allowed', () => {
-    const owing = operationsFrom(...done(1, 'read', null, { a: -10, b: 60, c: 50 }));
+    const owing = operationsFrom(...didRead(1, { a: -10, b: 60, c: 50 }));
     expect(judgeBank(init, owing).first).toMatchObject({
       kind: 'negative',
       of: 'a',
@@ -65,7 +64,7 @@ describe('bank invariant', () => {
       expected: 0,
     });
     expect(judgeBank(init, owing, { mayOwe: true }).verdict).toBe('ok');
-    const missing = operationsFrom(...done(1, 'read', null, { a: 50, b: 50 }));
+    const missing = operationsFrom(...didRead(1, { a: 50, b: 50 }));
     expect(judgeBank(init, missing).first).toMatchObject({ kind: 'missing', of: 'c' });
   });
 
@@ -75,7 +74,7 @@ describe('bank invariant', () => {
     const later = operationsFrom(
       row,
       [1, 'info', 'transfer'],
-      ...done(2, 'read', null, { a: 40, b: 60, c: 0 }),
+      ...didRead(2, { a: 40, b: 60, c: 0 }),
     );
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
@@ -84,16 +83,10 @@ describe('bank invariant', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );
-    const off = operationsFrom(
-      ...transfers.flat(),
-      ...done(2, 'read', null, { a: 50, b: 50, c: 1 }),
-    );
+    const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
     // Even 40 transfers have too many half-applied combinations to search, so none is blamed.
-    const few = operationsFrom(
-      ...transfers.slice(0, 40).flat(),
-      ...done(2, 'read', null, { ...init, c: 1 }),
-    );
+    const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
 
@@ -101,14 +94,14 @@ describe('bank invariant', () => {
     const paid = done(1, 'transfer', move('a', 'new', 10));
     const back = done(1, 'transfer', move('new', 'a', 10));
     const [before, after] = [init, { a: 40, b: 50, c: 0, new: 10 }].map((accounts) =>
-      done(2, 'read', null, accounts),
+      didRead(2, accounts),
     );
     const blamed = (...rows: readonly Row[]) =>
       judgeBank(init, operationsFrom(...rows)).first?.blame;
-    expect(blamed(...paid, ...done(2, 'read', null, { ...init, new: 10 }))).toEqual([0]);
-    expect(blamed(...paid, ...done(2, 'read', null, { ...init, a: 40 }))).toEqual([0]);
+    expect(blamed(...paid, ...didRead(2, { ...init, new: 10 }))).toEqual([0]);
+    expect(blamed(...paid, ...didRead(2, { ...init, a: 40 }))).toEqual([0]);
     expect(
-      blamed(...before!, ...paid, ...after!, ...back, ...done(2, 'read', null, { ...init, a: 40 })),
+      blamed(...before!, ...paid, ...after!, ...back, ...didRead(2, { ...init, a: 40 })),
     ).toEqual([3]);
   });
 
@@ -129,7 +122,7 @@ describe('bank invariant', () => {
         if (seen === 'whole' || seen === 'put') accounts[payee]! += amount;
         return [at, 'invoke', 'transfer', move(payer, payee, amount)];
       });
-      const operations = operationsFrom(...rows, ...done(99, 'read', null, accounts));
+      const operations = operationsFrom(...rows, ...didRead(99, accounts));
       const { verdict, first } = judgeBank(init, operations, { mayOwe: true });
       const halves = drawn.filter(({ seen }) => seen === 'taken' || seen === 'put').length;
       const isOff = Object.values(accounts).reduce((a, b) => a + b) !== 100;
@@ -149,8 +142,8 @@ describe('grow-only set invariant', () => {
       operationsFrom(
         ...done(1, 'add', 1),
         ...done(1, 'add', 2),
-        ...done(2, 'read', null, [1, 2]),
-        ...done(2, 'read', null, [2]),
+        ...didRead(2, [1, 2]),
+        ...didRead(2, [2]),
       ),
     );
     expect(judged).toMatchObject({ verdict: 'violated', breaches: 1, stale: 0, checked: 2 });
@@ -158,18 +151,14 @@ describe('grow-only set invariant', () => {
   });
 
   test('an acknowledged element that appears only in later reads is stale, not lost', () => {
-    const operations = operationsFrom(
-      ...done(1, 'add', 1),
-      ...done(2, 'read', null, []),
-      ...done(2, 'read', null, [1]),
-    );
+    const operations = operationsFrom(...done(1, 'add', 1), ...didRead(2, []), ...didRead(2, [1]));
     expect(judgeSet(operations)).toMatchObject({ verdict: 'ok', stale: 1, neverRead: 0 });
   });
 
   test('an add of unknown outcome must persist once it has been read', () => {
     const add: Row = [1, 'invoke', 'add', 1];
-    expect(judgeSet(operationsFrom(add, ...done(2, 'read', null, []))).verdict).toBe('unknown');
-    const seen = operationsFrom(add, ...done(2, 'read', null, [1]), ...done(3, 'read', null, []));
+    expect(judgeSet(operationsFrom(add, ...didRead(2, []))).verdict).toBe('unknown');
+    const seen = operationsFrom(add, ...didRead(2, [1]), ...didRead(3, []));
     expect(judgeSet(seen).first).toMatchObject({ kind: 'lost', at: 2, blame: [1] });
   });
 
@@ -184,7 +173,7 @@ describe('grow-only set invariant', () => {
   });
 
   test('detects a duplicate element', () => {
-    const operations = operationsFrom(...done(1, 'add', 1), ...done(2, 'read', null, [1, 1]));
+    const operations = operationsFrom(...done(1, 'add', 1), ...didRead(2, [1, 1]));
     const judged = judgeSet(operations);
     expect(judged).toMatchObject({ checked: 1, first: { kind: 'duplicate', at: 1, blame: [0] } });
   });
@@ -193,8 +182,8 @@ describe('grow-only set invariant', () => {
     const taken = operationsFrom(
       ...done(1, 'add', 1),
       ...done(1, 'remove', 1),
-      ...done(2, 'read', null, []),
-      ...done(2, 'read', null, null),
+      ...didRead(2, []),
+      ...didRead(2, null),
     );
     expect(judgeSet(taken)).toMatchObject({ verdict: 'unknown', neverRead: 0 });
   });
@@ -202,12 +191,12 @@ describe('grow-only set invariant', () => {
   test('of two concurrent reads, the one invoked later decides whether an element is lost', () => {
     const add = done(1, 'add', 1);
     const late: Row = [2, 'ok', 'read', []];
-    const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...done(3, 'read', null, [1]), late);
+    const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...didRead(3, [1]), late);
     expect(judgeSet(slow)).toMatchObject({ verdict: 'ok', checked: 1, stale: 1 });
   });
 
   test('sets and counters under different keys are checked separately', () => {
-    const [add, read] = [done(1, 'add', 1), done(2, 'read', null, [])].map((rows, key) =>
+    const [add, read] = [done(1, 'add', 1), didRead(2, [])].map((rows, key) =>
       rows.map(([process, type, f, value]) => ({ process, type, f, value, key: `${key}` })),
     );
     expect(judgeSet(operationsOf([...add!, ...read!]))).toMatchObject({ checked: 0, neverRead: 1 });
@@ -218,16 +207,12 @@ describe('grow-only set invariant', () => {
 
 describe('counter invariant', () => {
   test('a read lies between the acknowledged adds and the invoked adds', () => {
-    const few = operationsFrom(...done(1, 'add', 5), ...done(2, 'read', null, 3));
+    const few = operationsFrom(...done(1, 'add', 5), ...didRead(2, 3));
     expect(judgeCounter(0, few)).toMatchObject({
       checked: 1,
       first: { at: 1, found: 3, expected: 5 },
     });
-    const many = operationsFrom(
-      ...done(1, 'add', 5),
-      ...done(2, 'read', null, 6),
-      ...done(1, 'add', 1),
-    );
+    const many = operationsFrom(...done(1, 'add', 5), ...didRead(2, 6), ...done(1, 'add', 1));
     expect(judgeCounter(0, many).first).toMatchObject({ found: 6, expected: 5 });
   });
 
@@ -237,11 +222,9 @@ describe('counter invariant', () => {
       [2, 'invoke', 'add', 10],
     ];
     for (const value of [0, 5, 10, 15]) {
-      expect(
-        judgeCounter(0, operationsFrom(...open, ...done(3, 'read', null, value))).verdict,
-      ).toBe('ok');
+      expect(judgeCounter(0, operationsFrom(...open, ...didRead(3, value))).verdict).toBe('ok');
     }
-    const between = judgeCounter(0, operationsFrom(...open, ...done(3, 'read', null, 12)));
+    const between = judgeCounter(0, operationsFrom(...open, ...didRead(3, 12)));
     expect(between.first).toMatchObject({ found: 12, expected: 10, blame: [0, 1] });
   });
 
@@ -250,20 +233,16 @@ describe('counter invariant', () => {
       (amount, at): Row => [at, 'invoke', 'add', amount],
     );
     const expected = (found: number) =>
-      judgeCounter(7, operationsFrom(...open, ...done(99, 'read', null, found))).first?.expected;
+      judgeCounter(7, operationsFrom(...open, ...didRead(99, found))).first?.expected;
     expect([-5000, -1000, 1000, 5000].map(expected)).toEqual([-1996, undefined, undefined, 1282]);
   });
 
   test('failed adds do not count, and negative adds do', () => {
-    const failed = operationsFrom(
-      [1, 'invoke', 'add', 5],
-      [1, 'fail', 'add'],
-      ...done(2, 'read', null, 5),
-    );
+    const failed = operationsFrom([1, 'invoke', 'add', 5], [1, 'fail', 'add'], ...didRead(2, 5));
     expect(judgeCounter(0, failed).verdict).toBe('violated');
-    const less = operationsFrom(...done(1, 'add', -2), ...done(2, 'read', null, 5));
+    const less = operationsFrom(...done(1, 'add', -2), ...didRead(2, 5));
     expect(judgeCounter(7, less).verdict).toBe('ok');
-    expect(judgeCounter(7, operationsFrom(...done(2, 'read', null, null))).verdict).toBe('unknown');
+    expect(judgeCounter(7, operationsFrom(...didRead(2, null))).verdict).toBe('unknown');
   });
 });
 
@@ -299,16 +278,14 @@ test('an imported history is checked against the invariants of its model', () =>
   expect(judgeRecordedDomain(seats).doubleBooking!.first).toMatchObject({ at: 1, blame: [0] });
   const cas = asciiHistory('cas-register', 0, '[] cas [0, 1]\n  [] cas [0, 2]');
   expect(judgeRecordedDomain(cas).doubleBooking!.first).toMatchObject({ at: 1, blame: [0] });
-  const events = (...rows: readonly Row[]): RecordedEvent[] =>
-    rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null }));
   const counter = { id: 'c', model: 'counter', init: 1 } as const;
-  const read = { ...counter, events: events(...done(1, 'read', null, 0)) };
+  const read = { ...counter, events: eventsOfRows(didRead(1, 0)) };
   expect(judgeRecordedDomain(read).counter!.first).toMatchObject({ found: 0, expected: 1 });
-  const set = { ...read, model: 'set', init: [], events: events(...done(1, 'add', 1)) } as const;
+  const set = { ...read, model: 'set', init: [], events: eventsOfRows(done(1, 'add', 1)) } as const;
   expect(judgeRecordedDomain(set)).toEqual({
     set: expect.objectContaining({ verdict: 'unknown', neverRead: 1 }) as object,
   });
-  const given = { ...set, events: events(...done(1, 'generate', null, 1)) };
+  const given = { ...set, events: eventsOfRows(done(1, 'generate', null, 1)) };
   expect(judgeRecordedDomain(given).uniqueIds).toMatchObject({ verdict: 'ok', checked: 1 });
   const bank = { ...read, model: 'bank', init: { a: 1 }, events: read.events } as const;
   expect(judgeRecordedDomain(bank).bank!.first).toMatchObject({ kind: 'missing', of: 'a' });

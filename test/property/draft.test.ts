@@ -37,10 +37,7 @@ import { forAll } from '../for-all.ts';
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
 const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraft()];
 
-const hashOf = (run: Run, until: number): string => {
-  const simulation = simulated(run, until);
-  return simulation.traceHash();
-};
+const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
 test.each(BUILT_IN.map(({ name }) => name))(
   '%s opens as a valid draft with the same trace hash',
@@ -119,27 +116,24 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
 test('no removal or rename leaves a dangling reference', () => {
-  forAll(
-    process.env['PROVE'] ? 500 : 150,
-    fc.constantFrom(...SOUND),
-    fc.array(edit, { minLength: 1, maxLength: 5 }),
-    (scenario, edits) => {
-      const text = JSON.stringify(scenario);
-      let draft = scenario;
-      for (const [step, { what, at, to }] of edits.entries()) {
-        const items = draft[LISTS[what]];
-        const id = items[at % Math.max(1, items.length)]?.id;
-        if (id === undefined) continue;
-        draft =
-          to === null
-            ? removeEntity(draft, what, id)
-            : renameEntity(draft, what, id, `${to}-${step}`);
-        const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
-        expect(left).toEqual([]);
-      }
-      expect(JSON.stringify(scenario)).toBe(text);
-    },
-  );
+  const runs = process.env['PROVE'] ? 500 : 150;
+  const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
+  forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
+    const text = JSON.stringify(scenario);
+    let draft = scenario;
+    for (const [step, { what, at, to }] of edits.entries()) {
+      const items = draft[LISTS[what]];
+      const id = items[at % Math.max(1, items.length)]?.id;
+      if (id === undefined) continue;
+      draft =
+        to === null
+          ? removeEntity(draft, what, id)
+          : renameEntity(draft, what, id, `${to}-${step}`);
+      const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
+      expect(left).toEqual([]);
+    }
+    expect(JSON.stringify(scenario)).toBe(text);
+  });
 });
 
 test('renaming a bank service updates its customers’ addresses', () => {

@@ -143,19 +143,14 @@ describe('directed host pairs', () => {
 });
 
 it('a setting intervention’s path parses back, and a loss rate keeps six decimals', () => {
-  forAll(
-    fc.constantFrom('loss', 'extra', 'disk'),
-    fc.double({ min: 0, max: 1, noNaN: true }),
-    (what, value) => {
-      const intervention = setIntervention(what, 'harbour', value);
-      if (intervention.kind !== 'set') throw new Error('no setting');
-      expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
-      expect(Math.abs(intervention.value - value)).toBeLessThanOrEqual(
-        what === 'loss' ? 5e-7 : 0.5,
-      );
-      expect(Number((intervention.value * 1e6).toFixed(6)) % 1).toBe(0);
-    },
-  );
+  const fraction = fc.double({ min: 0, max: 1, noNaN: true });
+  forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
+    const intervention = setIntervention(what, 'harbour', value);
+    if (intervention.kind !== 'set') throw new Error('no setting');
+    expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
+    expect(Math.abs(intervention.value - value)).toBeLessThanOrEqual(what === 'loss' ? 5e-7 : 0.5);
+    expect(Number((intervention.value * 1e6).toFixed(6)) % 1).toBe(0);
+  });
 });
 
 it('the draggable storm affects exactly the cables within its radius', () => {

@@ -42,8 +42,7 @@ function two(
 }
 
 function eventLines(stage: KernelSetup, until = 10_000): string[] {
-  const { watcher } = runKernel(until, stage);
-  return watcher.lines.filter((line) => !/started|send/.test(line));
+  return runKernel(until, stage).watcher.lines.filter((line) => !/started|send/.test(line));
 }
 
 test('a block drops messages on arrival, in one direction only, until it is lifted', () => {

@@ -144,7 +144,8 @@ export class ScriptedClients implements ClientPort {
 
 export interface KernelSetup {
   readonly seed?: number;
-  readonly sites: number;
+  /** Default: one for each host. */
+  readonly sites?: number;
   /** Links as [a, b, latency in µs or a delay model, loss]. */
   readonly fibres?: readonly (readonly [number, number, number | Delay, number?])[];
   readonly detectionDelay?: number;
@@ -191,7 +192,7 @@ export function startKernel(setup: KernelSetup): {
       clockOffset: setup.clockOffset ?? 0,
     })),
     network: new FibreNetwork({
-      sites: setup.sites,
+      sites: setup.sites ?? setup.acts.length,
       fibres: (setup.fibres ?? []).map(([a, b, latency, loss]) => ({
         a,
         b,
@@ -236,8 +237,7 @@ export function lines(
   setup: Partial<KernelSetup> & { readonly acts: KernelSetup['acts'] },
   t = 100_000,
 ): string[] {
-  const { watcher } = runKernel(t, { sites: 2, fibres: [[0, 1, 1000]], ...setup });
-  return watcher.lines;
+  return runKernel(t, { sites: 2, fibres: [[0, 1, 1000]], ...setup }).watcher.lines;
 }
 export const record = (kind: string): { kind: string } => ({ kind });
 

@@ -23,14 +23,10 @@ test('ln, exp and power agree with Math to 1e-13', () => {
   forAll(2000, fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
     expect(relative(exp(x), Math.exp(x))).toBeLessThan(1e-13);
   });
-  forAll(
-    2000,
-    fc.double({ min: 1e-10, max: 1, noNaN: true }),
-    fc.double({ min: -10, max: 10, noNaN: true }),
-    (x, y) => {
-      expect(relative(power(x, y), x ** y)).toBeLessThan(1e-13);
-    },
-  );
+  const base = fc.double({ min: 1e-10, max: 1, noNaN: true });
+  forAll(2000, base, fc.double({ min: -10, max: 10, noNaN: true }), (x, y) => {
+    expect(relative(power(x, y), x ** y)).toBeLessThan(1e-13);
+  });
 });
 
 test('ln and exp return exact values for edge cases', () => {

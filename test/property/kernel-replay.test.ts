@@ -81,10 +81,10 @@ const setupOf = (seed: number, interventions: readonly ResolvedIntervention[]): 
   interventions,
 });
 
-const cases = {
+const cases = fc.record({
   seed: fc.integer(),
   interventions: fc.array(intervention, { maxLength: 25 }),
-};
+});
 
 function finish(kernel: Kernel): unknown {
   kernel.runUntil(END);
@@ -95,24 +95,19 @@ function finish(kernel: Kernel): unknown {
 }
 
 test('a clone taken at any time ends in the same state as an uninterrupted run', () => {
-  forAll(
-    80,
-    fc.record(cases),
-    fc.array(when, { maxLength: 4 }),
-    ({ seed, interventions }, stops) => {
-      const straight = startKernel(setupOf(seed, interventions));
-      const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
-      let { kernel } = startKernel(setupOf(seed, interventions));
-      for (const stop of stops.toSorted((a, b) => a - b)) {
-        kernel.runUntil(stop);
-        const left = kernel;
-        kernel = kernel.clone();
-        expect(finish(left)).toEqual(expected[0]);
-      }
-      expect(finish(kernel)).toEqual(expected[0]);
-      expect(logsOf(kernel)).toEqual(expected.slice(1));
-    },
-  );
+  forAll(80, cases, fc.array(when, { maxLength: 4 }), ({ seed, interventions }, stops) => {
+    const straight = startKernel(setupOf(seed, interventions));
+    const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
+    let { kernel } = startKernel(setupOf(seed, interventions));
+    for (const stop of stops.toSorted((a, b) => a - b)) {
+      kernel.runUntil(stop);
+      const left = kernel;
+      kernel = kernel.clone();
+      expect(finish(left)).toEqual(expected[0]);
+    }
+    expect(finish(kernel)).toEqual(expected[0]);
+    expect(logsOf(kernel)).toEqual(expected.slice(1));
+  });
 });
 
 function logsOf(kernel: Kernel): unknown[] {
@@ -123,42 +118,31 @@ function logsOf(kernel: Kernel): unknown[] {
 }
 
 test('the trace hash does not depend on how the run is sliced', () => {
-  forAll(
-    60,
-    fc.record(cases),
-    fc.array(when, { maxLength: 30 }),
-    ({ seed, interventions }, stops) => {
-      const sliced = startKernel(setupOf(seed, interventions)).kernel;
-      const hashes = stops
-        .toSorted((a, b) => a - b)
-        .map((stop): [number, string] => {
-          sliced.nextAt();
-          sliced.runUntil(stop);
-          return [stop, sliced.traceHash()];
-        });
-      for (const [stop, hash] of hashes.slice(-3)) {
-        const straight = startKernel(setupOf(seed, interventions)).kernel;
-        straight.runUntil(stop);
-        expect(straight.traceHash()).toBe(hash);
-      }
-    },
-  );
+  forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
+    const sliced = startKernel(setupOf(seed, interventions)).kernel;
+    const hashes = stops
+      .toSorted((a, b) => a - b)
+      .map((stop): [number, string] => {
+        sliced.nextAt();
+        sliced.runUntil(stop);
+        return [stop, sliced.traceHash()];
+      });
+    for (const [stop, hash] of hashes.slice(-3)) {
+      const straight = startKernel(setupOf(seed, interventions)).kernel;
+      straight.runUntil(stop);
+      expect(straight.traceHash()).toBe(hash);
+    }
+  });
 });
 
 test('an intervention added mid-run has the same effect as one scheduled at the start', () => {
-  forAll(
-    60,
-    fc.record(cases),
-    intervention,
-    fc.nat(END),
-    ({ seed, interventions }, added, lead) => {
-      const known = startKernel(setupOf(seed, [...interventions, added])).kernel;
-      const { kernel } = startKernel(setupOf(seed, interventions));
-      kernel.runUntil(Math.max(0, added.at - 1 - (lead % added.at)));
-      kernel.intervene(added);
-      expect(finish(kernel)).toEqual(finish(known));
-    },
-  );
+  forAll(60, cases, intervention, fc.nat(END), ({ seed, interventions }, added, lead) => {
+    const known = startKernel(setupOf(seed, [...interventions, added])).kernel;
+    const { kernel } = startKernel(setupOf(seed, interventions));
+    kernel.runUntil(Math.max(0, added.at - 1 - (lead % added.at)));
+    kernel.intervene(added);
+    expect(finish(kernel)).toEqual(finish(known));
+  });
 });
 
 test('a clone diverges exactly at its own intervention, which does not affect the original', () => {

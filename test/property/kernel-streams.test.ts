@@ -112,7 +112,6 @@ test('a receiver’s crash drops its buffered message but not the pending retran
 
 test('retransmission gives up after 5 s without progress', () => {
   const { kernel, watcher } = runKernel(60_000_000, {
-    sites: 2,
     fibres: [[0, 1, 1000]],
     inStreams: true,
     acts: [sender(1, 1000), idle],

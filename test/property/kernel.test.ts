@@ -77,7 +77,6 @@ test('a client reply waits for the sync, like a message', () => {
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
   };
   const { clients } = runKernel(10_000, {
-    sites: 1,
     acts: [act],
     disk: DISK,
     clientSites: [0],
@@ -106,7 +105,6 @@ test('a persist without wait does not delay sends, and a crash before its sync l
     },
   });
   const { kernel, watcher } = runKernel(10_000, {
-    sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [act, idle],
     disk: DISK,
@@ -184,7 +182,6 @@ test('exactly the records covered by a completed sync survive a crash at any tim
       ]),
     );
     const { kernel } = runKernel(20_000, {
-      sites: 1,
       acts: [at(plan)],
       disk: DISK,
       interventions: [crash(crashAt, 0)],
@@ -207,12 +204,7 @@ test('a snapshot truncates the journal only once it is synced', () => {
     (_state, _input, out) =>
       names.forEach((name) => out.persist(record(name)));
   const act = at({ 100: write('a', 'b', 'snapshot', 'c'), 2000: write('d', 'snapshot', 'e') });
-  const { kernel } = startKernel({
-    sites: 1,
-    acts: [act],
-    disk: DISK,
-    interventions: [crash(2400, 0)],
-  });
+  const { kernel } = startKernel({ acts: [act], disk: DISK, interventions: [crash(2400, 0)] });
   const journal = (t: number): string[] => {
     kernel.runUntil(t);
     return kernel.replicas[0]!.journal.map(({ kind }) => kind);
@@ -289,7 +281,7 @@ test('a timer fires once at its latest deadline, and never if cancelled', () => 
         fired.push(`${input.now} ${input.timer}`);
       } else at(Object.fromEntries(plan))(state, input, out);
     };
-    startKernel({ sites: 1, acts: [act] }).kernel.runUntil(2000);
+    startKernel({ acts: [act] }).kernel.runUntil(2000);
     // Reference model. Scripts that change a timer exactly at its deadline are ambiguous and skipped.
     const expected: string[] = [];
     let ambiguous = false;
@@ -323,7 +315,7 @@ test('postponing a timer adds no event to the queue', () => {
 
 test('timeouts are drawn across [min, max], independently per firing and per replica', () => {
   const act: ReplicaScript = (_state, _input, out) => out.setTimer('election', 150, 300);
-  const { watcher } = runKernel(200_000, { sites: 2, acts: [act, act], hostSites: [0, 1] });
+  const { watcher } = runKernel(200_000, { acts: [act, act], hostSites: [0, 1] });
   const times = [0, 1].map((slot) =>
     watcher.lines.filter((line) => line.includes(` ${slot} steps timeout`)).map(Number.parseFloat),
   );
@@ -339,7 +331,6 @@ test('timeouts are drawn across [min, max], independently per firing and per rep
 
 test('interventions run in list order, before other events of the same microsecond', () => {
   const { kernel, watcher, clients } = runKernel(150, {
-    sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [sender(1, 100, 200), idle],
     clientSites: [0],
@@ -374,7 +365,7 @@ test('interventions run in list order, before other events of the same microseco
 });
 
 test('intervening in the past or starting twice throws', () => {
-  const { kernel } = runKernel(100, { sites: 1, acts: [idle] });
+  const { kernel } = runKernel(100, { acts: [idle] });
   expect(() => kernel.intervene(crash(100, 0))).toThrow(RangeError);
   expect(() => kernel.start()).toThrow('started already');
   expect(kernel.now).toBe(100);
@@ -383,7 +374,6 @@ test('intervening in the past or starting twice throws', () => {
 
 test('a client’s timer fires at the requested time', () => {
   const { kernel, clients } = runKernel(699, {
-    sites: 1,
     acts: [idle],
     clientSites: [0],
     interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 0, at: 700 } }],

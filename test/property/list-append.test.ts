@@ -115,10 +115,11 @@ function hasOrder(
 
 test('agrees with brute force on the strongest serializability level', () => {
   const counts = new Map<string, number>();
+  const someChanges = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 });
   forAll(
     3000,
     plans.filter(({ length }) => length <= 6),
-    fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 }),
+    someChanges,
     (plan, changes) => {
       const all = execute(plan);
       // Corrupt some reads plausibly: substitute another read's list, or a prefix of it.
@@ -189,16 +190,14 @@ test.each(PLANTED)('detects and names %s injected into a valid history', (name, 
   forAll(50, plans, (all) => {
     const before = execute(all);
     const from = 1 + Math.max(...before.map(({ call }) => call + 100));
-    const planted = anomaly.map((steps, i): RecordedTransaction => {
-      return {
-        at: before.length + i,
-        process: `planted ${i}`,
-        type: 'ok',
-        steps: stepsIn(steps),
-        call: from + i,
-        end: from + 100 + i,
-      };
-    });
+    const planted = anomaly.map((steps, i): RecordedTransaction => ({
+      at: before.length + i,
+      process: `planted ${i}`,
+      type: 'ok',
+      steps: stepsIn(steps),
+      call: from + i,
+      end: from + 100 + i,
+    }));
     const found = judge([...before, ...planted]);
     expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
       [name, ...(ALSO[name] ?? [])],

@@ -191,9 +191,10 @@ test.each(['cp', 'ap'] as const)(
     straight.runUntil(41 * SECOND);
     const { samples } = straight.measures();
     expect(samples.list.map(({ at }) => at)).toEqual(
-      Array.from({ length: Math.floor(41 / (samples.every / SECOND)) }, (_, i) => {
-        return (i + 1) * samples.every;
-      }),
+      Array.from(
+        { length: Math.floor(41 / (samples.every / SECOND)) },
+        (_, i) => (i + 1) * samples.every,
+      ),
     );
     const halting = watched(mode).simulation;
     for (const { at, sent, serving, lost, behind, keys } of samples.list) {

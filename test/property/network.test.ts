@@ -387,9 +387,9 @@ test('on random networks with random cuts, every message is delivered or dropped
       }
       expect([time, site]).toEqual([dueAt, to]);
       if (!death) continue;
-      const leg = route.find(({ fibre, enter, exit }) => {
-        return fibre === death.fibre && enter <= death.at && death.at <= exit;
-      });
+      const leg = route.find(
+        ({ fibre, enter, exit }) => fibre === death.fibre && enter <= death.at && death.at <= exit,
+      );
       expect(leg).toBeDefined();
     }
   });

@@ -45,10 +45,9 @@ test('the example case study file round-trips as a run file, a draft and a link'
 
 test('the case study data embedded in a scenario does not affect the simulation', () => {
   const { system: _, ...plain } = RUN.scenario as Scenario;
-  const [carrying, bare] = [RUN, firstRun(plain)].map((run) => {
-    const simulation = simulated(run, 5_000_000);
-    return simulation.traceHash();
-  });
+  const [carrying, bare] = [RUN, firstRun(plain)].map((run) =>
+    simulated(run, 5_000_000).traceHash(),
+  );
   expect(carrying).toBe(bare);
   expect(resolveScenario(RUN)).not.toHaveProperty('value.system');
 });

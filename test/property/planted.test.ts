@@ -54,9 +54,9 @@ test('accepts a correct queue history and detects an injected duplicate or unexp
     const { events } = recordedFrom('queue', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
     expect(verdictsOf(found)).toEqual(['ok']);
-    const taken = events.findLast(({ type, f, value }) => {
-      return type === 'ok' && f === 'dequeue' && value !== null;
-    });
+    const taken = events.findLast(
+      ({ type, f, value }) => type === 'ok' && f === 'dequeue' && value !== null,
+    );
     const [value, name] = taken ? [taken.value, 'duplicated'] : [-1, 'unexpected'];
     expect(verdictsOf(judged({ events: [...events, ...last('dequeue', null, value)] }))).toEqual([
       'violated',

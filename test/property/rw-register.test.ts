@@ -92,30 +92,26 @@ test('reports the strongest isolation level for which brute force finds an order
 
 test('the specialized search agrees with the general one on highly concurrent histories', () => {
   const verdicts = new Set<string>();
-  forAll(
-    process.env['PROVE'] ? 5000 : 300,
-    fc.integer({ min: 1, max: 40_000 }),
-    fc.nat(),
-    (seed, which) => {
-      const history = historyOf('rw-register', { events: 80, seed, clients: 7, keys: 3, lost: 60 });
-      // Move one completion earlier, which may break linearizability.
-      const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
-      const { call, end } = ends[which % ends.length]!;
-      const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-      // Add a value that is written twice and then read. Its writer is ambiguous, which forces the checker to use
-      // the general search.
-      const twice = ['w', 'w', 'r'].flatMap((f) =>
-        (['invoke', 'ok'] as const).map((type): RecordedEvent => {
-          return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
-        }),
-      );
-      const [specialized, general] = [events, [...twice, ...events]].map(
-        (each) => judgeLinearizable({ ...history, events: each }, { explained: false }).firstBad,
-      );
-      verdicts.add(specialized === null ? 'ok' : 'violated');
-      expect(specialized).toBe(general === null ? null : general! - twice.length);
-    },
-  );
+  const runs = process.env['PROVE'] ? 5000 : 300;
+  forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
+    const history = historyOf('rw-register', { events: 80, seed, clients: 7, keys: 3, lost: 60 });
+    // Move one completion earlier, which may break linearizability.
+    const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
+    const { call, end } = ends[which % ends.length]!;
+    const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
+    // Add a value that is written twice and then read. Its writer is ambiguous, which forces the checker to use
+    // the general search.
+    const twice = ['w', 'w', 'r'].flatMap((f) =>
+      (['invoke', 'ok'] as const).map((type): RecordedEvent => {
+        return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
+      }),
+    );
+    const [specialized, general] = [events, [...twice, ...events]].map(
+      (each) => judgeLinearizable({ ...history, events: each }, { explained: false }).firstBad,
+    );
+    verdicts.add(specialized === null ? 'ok' : 'violated');
+    expect(specialized).toBe(general === null ? null : general! - twice.length);
+  });
   expect(verdicts.size).toBe(2);
 });
 

@@ -56,19 +56,14 @@ test.each(CASES.slice(0, 2))(
 
 test('under any step budget, the checker’s result is either correct or unknown', () => {
   const seen = { exact: 0, unnamed: 0 };
-  forAll(
-    RUNS,
-    numbers,
-    fc.constantFrom(...MODELS.filter((model) => !isTransactional(model))),
-    fc.integer({ min: 1, max: 60 }),
-    (ns, model, maxSteps) => {
-      const history = recordedFrom(model, ns, { lies: 30 });
-      const whole = judgeLinearizable(history, { explained: false });
-      const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
-      if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
-      if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
-      if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
-    },
-  );
+  const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactional(model)));
+  forAll(RUNS, numbers, plainModel, fc.integer({ min: 1, max: 60 }), (ns, model, maxSteps) => {
+    const history = recordedFrom(model, ns, { lies: 30 });
+    const whole = judgeLinearizable(history, { explained: false });
+    const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
+    if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
+    if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
+    if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
+  });
   expect(Math.min(seen.exact, seen.unnamed)).toBeGreaterThan(0);
 });

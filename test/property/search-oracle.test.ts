@@ -148,36 +148,31 @@ const made = ({ f, asked }: RecordedOperation): unknown =>
 
 test('a witness’s ordering edges and suggested valid results are true of the history', () => {
   let cycles = 0;
-  forAll(
-    10 * RUNS,
-    numbers,
-    shapes,
-    fc.constantFrom('register', 'update-register', 'kv-append'),
-    (ns, shape, model) => {
-      const history = recordedFrom(model, ns, { ...shape, lies: 30 });
-      const { firstBad, witness } = judgeLinearizable(history);
-      if (firstBad === null) return;
-      const { edges, blame, fine } = witness!;
-      const operations = operationsOf(history.events);
-      if (edges.length > 0) cycles++;
-      edges.forEach(({ from, to, why }, at) => {
-        expect(edges[(at + 1) % edges.length]!.from).toBe(to);
-        const [a, b] = [operations[from]!, operations[to]!];
-        if (why === 'real-time') expect(a.end).toBeLessThan(b.call);
-        if (why === 'reads-from') {
-          if (model === 'kv-append') expect(b.answered).toContain(a.asked);
-          else expect(b.answered).toBe(made(a));
-        }
-        if (why === 'update')
-          expect((b.f === 'cas' ? b.asked : b.answered) as unknown[]).toContain(made(a));
-      });
-      const { end } = operations[blame]!;
-      for (const value of fine) {
-        const events = history.events.slice(0, firstBad + 1);
-        events[end] = { ...events[end]!, value };
-        expect(isExplained({ ...history, events })).toBe(true);
+  const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
+  forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {
+    const history = recordedFrom(model, ns, { ...shape, lies: 30 });
+    const { firstBad, witness } = judgeLinearizable(history);
+    if (firstBad === null) return;
+    const { edges, blame, fine } = witness!;
+    const operations = operationsOf(history.events);
+    if (edges.length > 0) cycles++;
+    edges.forEach(({ from, to, why }, at) => {
+      expect(edges[(at + 1) % edges.length]!.from).toBe(to);
+      const [a, b] = [operations[from]!, operations[to]!];
+      if (why === 'real-time') expect(a.end).toBeLessThan(b.call);
+      if (why === 'reads-from') {
+        if (model === 'kv-append') expect(b.answered).toContain(a.asked);
+        else expect(b.answered).toBe(made(a));
       }
-    },
-  );
+      if (why === 'update')
+        expect((b.f === 'cas' ? b.asked : b.answered) as unknown[]).toContain(made(a));
+    });
+    const { end } = operations[blame]!;
+    for (const value of fine) {
+      const events = history.events.slice(0, firstBad + 1);
+      events[end] = { ...events[end]!, value };
+      expect(isExplained({ ...history, events })).toBe(true);
+    }
+  });
   expect(cycles).toBeGreaterThan(RUNS / 2);
 });

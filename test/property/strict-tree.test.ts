@@ -13,14 +13,11 @@ const essence = ({ type, offset, value, children }: Node): unknown => [
 ];
 
 test('the fast JSON parser matches the library for any value and indentation', () => {
-  forAll(
-    fc.jsonValue({ stringUnit: 'binary' }),
-    fc.constantFrom('', ' ', '\t'),
-    (value, indent) => {
-      const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);
-      expect(essence(strictTree(text)!)).toEqual(essence(parseTree(text)!));
-    },
-  );
+  const anyJson = fc.jsonValue({ stringUnit: 'binary' });
+  forAll(anyJson, fc.constantFrom('', ' ', '\t'), (value, indent) => {
+    const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);
+    expect(essence(strictTree(text)!)).toEqual(essence(parseTree(text)!));
+  });
 });
 
 test('the fast JSON parser returns null for non-strict input', () => {

@@ -202,27 +202,24 @@ test('segment intersection agrees with exact integer arithmetic', () => {
 test('connected components match the transitive closure of the uncut cables', () => {
   const names = ['p', 'q', 'r', 's', 't', 'u'];
   const edge = fc.tuple(fc.constantFrom(...names), fc.constantFrom(...names));
-  forAll(
-    fc.array(edge, { maxLength: 9 }),
-    fc.array(fc.boolean(), { minLength: 9 }),
-    (edges, cuts) => {
-      const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
-      const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
-      // Floyd-Warshall as the reference.
-      const reach = new Set(names.map((n) => `${n}${n}`));
-      for (const { fibre, a, b } of cables) {
-        if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));
-      }
-      for (const via of names)
-        for (const a of names)
-          for (const b of names) if (reach.has(a + via) && reach.has(via + b)) reach.add(a + b);
-      const parts = connectedComponents(names, cables, cut);
-      expect(parts.flat().toSorted()).toEqual(names);
+  const someEdges = fc.array(edge, { maxLength: 9 });
+  forAll(someEdges, fc.array(fc.boolean(), { minLength: 9 }), (edges, cuts) => {
+    const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
+    const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
+    // Floyd-Warshall as the reference.
+    const reach = new Set(names.map((n) => `${n}${n}`));
+    for (const { fibre, a, b } of cables) {
+      if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));
+    }
+    for (const via of names)
       for (const a of names)
-        for (const b of names)
-          expect(parts.some((part) => part.includes(a) && part.includes(b))).toBe(reach.has(a + b));
-    },
-  );
+        for (const b of names) if (reach.has(a + via) && reach.has(via + b)) reach.add(a + b);
+    const parts = connectedComponents(names, cables, cut);
+    expect(parts.flat().toSorted()).toEqual(names);
+    for (const a of names)
+      for (const b of names)
+        expect(parts.some((part) => part.includes(a) && part.includes(b))).toBe(reach.has(a + b));
+  });
 });
 
 test('the sides of a partition are shaded plain (the largest), striped or dotted', () => {

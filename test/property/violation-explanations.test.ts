@@ -32,9 +32,10 @@ function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null
       const { process, operation: id, key } = call;
       const end = events.find((one) => one.operation === id && one.type !== 'invoke');
       // Drop failed operations, and incomplete ones whose value was never read.
-      const seen = events.some(({ type, version, seen: saw, operation }) => {
-        return type === 'ok' && operation !== id && (version === id || saw === id);
-      });
+      const seen = events.some(
+        ({ type, version, seen: saw, operation }) =>
+          type === 'ok' && operation !== id && (version === id || saw === id),
+      );
       const isOk = end?.type === 'ok';
       if (end?.type === 'fail' || (!isOk && !seen)) return [];
       const { f } = isOk ? end : call;

@@ -9,7 +9,7 @@ import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig } from '../../src/engine/protocol/dynamo/types.ts';
 import { Cluster, MS, pay, read, SECOND, write } from '../trace/dynamo/cluster.ts';
 import type { Joined } from '../trace/dynamo/cluster.ts';
-import { dice } from './dynamo-random-run.ts';
+import { dice, unconverged } from './dynamo-random-run.ts';
 
 const SEEDS = Array.from({ length: 25 }, (_, index) => index + 1);
 const KEYS = ['wallet', 'savings', 'bonus'];
@@ -58,20 +58,6 @@ function heal(nodes: Cluster, duration: number): void {
   nodes.run(duration);
 }
 
-function differing(nodes: Cluster): string[] {
-  const seen = new Map<string, Set<string>>();
-  for (const state of nodes.states) {
-    for (const { key, value, stamp } of dynamoProtocol.versions(state!)) {
-      const versions = seen.get(key) ?? new Set();
-      seen.set(key, versions.add(JSON.stringify([value, stamp])));
-    }
-  }
-  return [...seen].filter(([, versions]) => versions.size > 1).map(([key]) => key);
-}
-
-const hints = (nodes: Cluster): number =>
-  nodes.states.reduce((sum, state) => sum + dynamoProtocol.facts(state!).hints, 0);
-
 function survivors(nodes: Cluster, key: string): number[] {
   const ids = nodes.states.flatMap((state) => state!.store.get(key)?.value.id ?? []);
   return [...new Set(ids)].filter((id) => id !== INITIAL);
@@ -93,7 +79,8 @@ function runAndHeal(seed: number, given: Partial<DynamoConfig>, crashes: boolean
   const nodes = new Cluster(replicas, { ...knobs(random, replicas), ...given });
   for (let turn = 0; turn < TURNS; turn += 1) faultRound(nodes, random, crashes);
   heal(nodes, 20 * SECOND);
-  return { nodes, owed: { differing: differing(nodes), hints: hints(nodes) } };
+  const replicaViews = nodes.states.map((state) => ({ protocol: dynamoProtocol, state }));
+  return { nodes, owed: unconverged({ replicas: replicaViews }) };
 }
 
 const NONE = { differing: [], hints: 0 };

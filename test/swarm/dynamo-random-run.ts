@@ -9,6 +9,7 @@ import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Scenario } from '../../src/engine/scenario/types.ts';
+import type { ReplicaView } from '../../src/engine/kernel/ports.ts';
 
 const MS = 1000;
 export const REPAIRED_AT = 8 * SECOND;
@@ -86,10 +87,10 @@ export function states(simulation: Simulation): DynamoState[] {
   return simulation.replicas.map(({ state }) => state as DynamoState);
 }
 
-export function unconverged(simulation: Simulation): { differing: string[]; hints: number } {
+export function unconverged(run: { replicas: readonly Pick<ReplicaView, 'protocol' | 'state'>[] }) {
   const seen = new Map<string, Set<string>>();
   let hints = 0;
-  for (const { protocol, state } of simulation.replicas) {
+  for (const { protocol, state } of run.replicas) {
     hints += protocol.facts(state!).hints;
     for (const { key, value, stamp } of protocol.versions(state!)) {
       const versions = seen.get(key) ?? new Set();
