@@ -3,12 +3,13 @@ import { expect, test } from 'vitest';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../src/engine/datatypes/record.ts';
 import { SYSTEMS } from '../../src/engine/index.ts';
-import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
 import { composeSimulation } from '../../src/engine/scenario/compose.ts';
 import { kindsAmong } from '../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import '../seeded.ts';
 import { ms, resolved, runOf } from './runs.ts';
+import type { UntimedAction } from './paytm/random-runs.ts';
 
 const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
@@ -22,10 +23,7 @@ const AROUND = [
 const HOSTS = ['mumbai-1', 'delhi-1', 'bengaluru-1'];
 const SEATS = 90;
 
-type Timeless<Each> = Each extends Intervention ? Omit<Each, 'at'> : never;
-type Act = Timeless<Intervention>;
-
-const buy = (client: string, amount: number): Act => ({
+const buy = (client: string, amount: number): UntimedAction => ({
   kind: 'invoke',
   client,
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
@@ -80,18 +78,18 @@ const plans = fc.record({
   phases: fc.array(phase, { minLength: 2, maxLength: 5 }),
 });
 
-const switched = (mode: 'cp' | 'ap' | null): Act[] =>
+const switched = (mode: 'cp' | 'ap' | null): UntimedAction[] =>
   mode ? [{ kind: 'switch', service: 'seats', mode }] : [];
 
 function play(run: Simulation, phases: readonly Phase[]): void {
   let at = 1000;
-  const go = (act: Act, pause: number): void => {
+  const go = (act: UntimedAction, pause: number): void => {
     at += pause;
     run.runUntil(ms(at) - 1);
     run.intervene({ ...act, at: ms(at) });
   };
   for (const { cut, mode, first, down, buys } of phases) {
-    const around: Act[] = cut
+    const around: UntimedAction[] = cut
       ? [
           { kind: 'heal', fibres: CABLES },
           { kind: 'cut', fibres: cut },
@@ -142,7 +140,7 @@ test.each<[string, Kind]>([
 
 test('under CP, the majority can sell all seats except a partitioned city’s share', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
-  const go = (at: number, act: Act) => run.replay({ ...act, at: ms(at) });
+  const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;
   go(1000, { kind: 'cut', fibres: around! });
   go(2000, { kind: 'switch', service: 'seats', mode: 'cp' });

@@ -131,6 +131,7 @@ export class ScriptedClients implements ClientPort {
   sentAgain(id: number): void {
     this.lines.push(`${id} is sent twice`);
   }
+  setAdmissionRate(): void {}
   isOver(): boolean {
     return false;
   }

@@ -20,34 +20,28 @@ function fates(setup: KernelSetup): Record<string, string> {
   return Object.fromEntries(watcher.flights.map(fate));
 }
 
+/** A network in which host 0 sends to host 2 at each of `instants`. */
+const network =
+  (sites: number, fibres: NonNullable<KernelSetup['fibres']>) =>
+  (instants: readonly number[], interventions: readonly ResolvedIntervention[]): KernelSetup => {
+    const acts = Array.from({ length: sites }, (_, at) =>
+      at === 0 ? sender(2, ...instants) : idle,
+    );
+    return { sites, fibres, acts, interventions };
+  };
+
 /** Line A - B - C over links 0 and 1 of 1000 µs each. A sends to C. */
-const line = (
-  instants: readonly number[],
-  interventions: readonly ResolvedIntervention[],
-): KernelSetup => ({
-  sites: 3,
-  fibres: [
-    [0, 1, 1000],
-    [1, 2, 1000],
-  ],
-  acts: [sender(2, ...instants), idle, idle],
-  interventions,
-});
+const line = network(3, [
+  [0, 1, 1000],
+  [1, 2, 1000],
+]);
 
 /** A reaches C directly (link 0) or via B (links 1 and 2). A sends to C. */
-const triangle = (
-  instants: readonly number[],
-  interventions: readonly ResolvedIntervention[],
-): KernelSetup => ({
-  sites: 3,
-  fibres: [
-    [0, 2, 1000],
-    [0, 1, 1000],
-    [1, 2, 1000],
-  ],
-  acts: [sender(2, ...instants), idle, idle],
-  interventions,
-});
+const triangle = network(3, [
+  [0, 2, 1000],
+  [0, 1, 1000],
+  [1, 2, 1000],
+]);
 
 test('a message takes the shortest route and records when it enters and exits each link', () => {
   const { kernel, watcher } = runKernel(1500, line([100], []));
@@ -151,20 +145,12 @@ test('a cut that heals before detection never changes routing', () => {
 });
 
 /** A - B takes 300 ms (link 0), then B - C (link 1) or B - D - C (links 2 and 3). */
-const detour = (
-  instants: readonly number[],
-  interventions: readonly ResolvedIntervention[],
-): KernelSetup => ({
-  sites: 4,
-  fibres: [
-    [0, 1, 300_000],
-    [1, 2, 1000],
-    [1, 3, 1000],
-    [3, 2, 1000],
-  ],
-  acts: [sender(2, ...instants), idle, idle, idle],
-  interventions,
-});
+const detour = network(4, [
+  [0, 1, 300_000],
+  [1, 2, 1000],
+  [1, 3, 1000],
+  [3, 2, 1000],
+]);
 
 test('an in-flight message is rerouted at its next site when routing changes', () => {
   expect(fates(detour([100], [cut(50_000, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
