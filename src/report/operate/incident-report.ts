@@ -30,8 +30,11 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
   );
 }
 
-const counted = (operations: readonly number[]): ReportElement => ({
-  ...el('span', count(operations.length)),
+const counted = (
+  operations: readonly number[],
+  text = count(operations.length),
+): ReportElement => ({
+  ...el('span', text),
   counts: operations,
 });
 
@@ -44,7 +47,12 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
     const evidence = own.map(({ reason, operations, first, last, sites }) => {
       const span = report.span({ from: moment(first), to: moment(last) });
       const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
-      return el('div', `${reasons[reason]} (`, counted(operations), ')', where);
+      return el(
+        'div',
+        `${reasons[reason]} `,
+        counted(operations, `(${count(operations.length)})`),
+        where,
+      );
     });
     return [el('b', classes[kind].name), sumOf(own), evidence];
   });
@@ -168,7 +176,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
             advised?.length ? bullets(advised) : el('p', says.none({ n: advice.reruns })),
           ),
         el(
-          'div.columns',
+          'div.columns.dense',
           incident.wrong > 0 && impactOf(w, incident),
           section(kpis.title, table(kpis.heads, kpiRows)),
         ),

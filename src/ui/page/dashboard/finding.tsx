@@ -61,7 +61,7 @@ export function DashboardFinding({
       {closed > 0 && !isLesson && (
         <button
           type="button"
-          className="live-why"
+          className="live-why live-report"
           aria-label={text.report.name}
           title={text.report.name}
           onClick={() => openPanel('incident')}
