@@ -3,7 +3,7 @@
  * under an overlay.
  */
 import type { SignSpot } from '../atlas/mumbai.ts';
-import { contains, grown, holds, overlaps, squareAround } from './geometry.ts';
+import { contains, distance, grown, holds, overlaps, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { MapLayout, SignBox } from './layout.ts';
 
@@ -37,6 +37,17 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
     crossed: cables.filter(({ points }) => points.some((point) => holds(rect, point))).length,
   });
 }
+
+/** Cables shorter than this many drawing units join the hosts of one city. */
+const LONG_CABLE = 4;
+
+/** How many long cables have their middle, where a scripted cut is drawn, under the rectangle. */
+export const cutsUnder = (rect: Rect, { cables, unit }: Surroundings): number =>
+  cables.filter(
+    ({ points }) =>
+      holds(rect, points[points.length >> 1]!) &&
+      distance(points[0]!, points.at(-1)!) > LONG_CABLE * unit,
+  ).length;
 
 const sharedArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
@@ -107,7 +118,7 @@ export const clearSigns = (
       others.map((sign) => sign.rect),
     );
     const unreadable = buried > 0 ? COSTS.unreadable * (1 + 10 * buried) : 0;
-    return unreadable + COSTS.hidden * hidden + COSTS.crossed * crossed;
+    return unreadable + COSTS.hidden * (hidden + cutsUnder(rect, around)) + COSTS.crossed * crossed;
   };
   for (let round = 0; round < ROUNDS; round++) {
     let moved = false;

@@ -3,7 +3,7 @@ import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import { bowedCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { clearPins } from './clear-pins.ts';
-import { buriedShare, clashesOf, clearSigns } from './clear-signs.ts';
+import { buriedShare, clashesOf, clearSigns, cutsUnder } from './clear-signs.ts';
 import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
@@ -317,7 +317,7 @@ function arrange(
     ),
   ).length;
   const hidden = signs.reduce(
-    (sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden,
+    (sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden + cutsUnder(rect, around),
     obstructed,
   );
   const buried = signs.reduce(

@@ -45,7 +45,7 @@ export const hiLatn: DashboardMessages = {
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
     lostUnseen: (p) =>
       `Lost writes kisi jawab mein nahi dikhte: saare ${count(p.answers)} ek order mein baithte hain.`,
-    localReads: 'Local read, isliye stale',
+    localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',
     ordered:
