@@ -37,7 +37,7 @@ export function ClientMarks(props: {
   });
 }
 
-type Scale = Pick<MapLayout, 'room' | 'unit'>;
+type Scale = Pick<MapLayout, 'kind' | 'room' | 'unit'>;
 
 /** Boxes drawn for a queue. The count beside them shows longer lengths. */
 const BOXES = 8;
@@ -46,8 +46,11 @@ export const LONG_QUEUE = 24;
 /** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;
 
+/** A slim gauge leaves room for its word on a small map. */
+const stepOf = ({ kind }: Scale): number => (kind === 'phone' ? 0.6 * STEP : STEP);
+
 export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
-  width: (BOXES * STEP + 0.7) * tagHeight(layout) + textWidth(longest, tagType(layout)),
+  width: (BOXES * stepOf(layout) + 0.7) * tagHeight(layout) + textWidth(longest, tagType(layout)),
   height: tagHeight(layout),
 });
 
@@ -59,6 +62,7 @@ export const QueueTag = memo(function QueueTag(props: {
   readonly label?: string;
 }) {
   const { layout, rect, length } = props;
+  const step = stepOf(layout);
   const { x, y, height: h } = rect;
   return (
     <g
@@ -72,15 +76,15 @@ export const QueueTag = memo(function QueueTag(props: {
         <rect
           key={i}
           className={i < length ? 'map-queue-box' : 'map-queue-free'}
-          x={x + (0.25 + i * STEP) * h}
+          x={x + (0.25 + i * step) * h}
           y={y + 0.2 * h}
-          width={0.7 * STEP * h}
+          width={0.7 * step * h}
           height={0.6 * h}
         />
       ))}
       <text
         className="map-strong"
-        x={x + (BOXES * STEP + 0.4) * h}
+        x={x + (BOXES * step + 0.4) * h}
         y={y + h / 2 + 0.35 * tagType(layout)}
         fontSize={tagType(layout)}
       >

@@ -144,7 +144,7 @@ function usePlaces(
       plates.push(spot.rect);
       return spot.rect;
     };
-    const size = queueSize(layout, layout.kind === 'phone' ? '000' : 'queue 00');
+    const size = queueSize(layout, 'queue 00');
     const placeText = ([host, text]: [string, string]) =>
       place(host, textTagSize(layout, text), true);
     const textRects = wanted.slice(0, first).map(placeText);
@@ -226,7 +226,7 @@ export function MapTraffic(props: TrafficProps) {
       {queued.map((host, i) => {
         const [rect, length] = [queueRects[i], queues.get(host) ?? 0];
         const label = words.map.queue({ place: placeName(words, host), length });
-        const text = !isSmall && speech ? speech.says.map.queue(length) : String(length);
+        const text = speech ? speech.says.map.queue(length) : String(length);
         return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
       {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}
