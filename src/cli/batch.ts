@@ -2,9 +2,6 @@
  * `--runs N`: runs seeds seed..seed+N-1 on all cores and summarises them. Results are sorted by seed before
  * aggregation, so the output does not depend on thread scheduling.
  */
-import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
-import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { isAsShipped, latencies, modeOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
 import { simulationFor, valuesOf } from '../engine/internal.ts';
@@ -14,6 +11,8 @@ import type { DroppedRequests } from './findings.ts';
 import { simulateRun } from './report.ts';
 import { numericLeaves, summarise } from './statistics.ts';
 import type { Summary } from './statistics.ts';
+import { onThreads } from './threads.ts';
+import { showProgress } from './usage.ts';
 
 export interface BatchReport {
   readonly scenario: string;
@@ -35,7 +34,6 @@ export interface BatchWarning extends DroppedRequests {
 }
 
 interface Result {
-  readonly index: number;
   readonly scenario: string;
   readonly mode: Mode;
   readonly leaves: [string, number][];
@@ -51,49 +49,25 @@ export interface BatchRunOptions {
   readonly readingsOnly: boolean;
 }
 
-interface Share extends BatchRunOptions {
-  readonly kind: 'cap-local-share';
-  readonly run: Run;
-  readonly runs: number;
-  readonly first: number;
-  readonly step: number;
-}
-
 export async function simulateBatch(
   run: Run,
   runOptions: BatchRunOptions,
   runs: number,
 ): Promise<{ readonly many: BatchReport; readonly remarks: readonly BatchWarning[] }> {
-  const step = Math.min(availableParallelism(), runs);
-  const progress = new Progress(runs);
-  const shares = Array.from({ length: step }, (_, first) =>
-    runShare({ kind: 'cap-local-share', run, ...runOptions, runs, first, step }, progress),
+  let done = 0;
+  const results = await simulateSeeds({ run, ...runOptions }, runs, () =>
+    showProgress(`${++done} of ${runs} runs`),
   );
-  const results = (await Promise.all(shares)).flat().sort((a, b) => a.index - b.index);
-  progress.end();
+  showProgress();
   const remarks = (['skipped', 'fullKeys'] as const).flatMap((what): BatchWarning[] => {
     const having = results.filter(({ undone }) => undone[what]);
     const [first] = having;
     if (!first) return [];
-    return [{ seed: run.seed + first.index, runs: having.length, [what]: first.undone[what] }];
+    return [
+      { seed: run.seed + results.indexOf(first), runs: having.length, [what]: first.undone[what] },
+    ];
   });
   return { many: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) }, remarks };
-}
-
-function runShare(share: Share, progress: Progress): Promise<Result[]> {
-  return new Promise((resolve, reject) => {
-    const results: Result[] = [];
-    const worker = new Worker(fileURLToPath(import.meta.url), { workerData: share });
-    worker.on('message', (result: Result) => {
-      results.push(result);
-      progress.step();
-    });
-    worker.on('error', reject);
-    worker.on('exit', (code) => {
-      if (code === 0) resolve(results);
-      else reject(new Error(`a worker ended with code ${code}`));
-    });
-  });
 }
 
 function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
@@ -106,12 +80,11 @@ function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions)
   };
 }
 
-function simulateSeed(share: Share, index: number): Result {
+function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: number): Result {
   const { simulation, report } = simulated({ ...share.run, seed: share.run.seed + index }, share);
   const { read, write } = latencies(simulation.history);
   const { skipped, fullKeys } = report;
   return {
-    index,
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
     // Do not average the failure counts in `reasons`: a run without a given reason has no entry for it, so it
@@ -146,28 +119,4 @@ function summary(results: readonly Result[]): BatchReport {
   };
 }
 
-class Progress {
-  private done = 0;
-  private readonly runs: number;
-
-  constructor(runs: number) {
-    this.runs = runs;
-  }
-
-  step(): void {
-    this.done++;
-    if (process.stderr.isTTY) process.stderr.write(`\r${this.done} of ${this.runs} runs`);
-  }
-
-  end(): void {
-    if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
-  }
-}
-
-// Worker threads load this same bundle and only simulate their share of the runs.
-const share = workerData as Share | null;
-if (!isMainThread && share?.kind === 'cap-local-share') {
-  for (let index = share.first; index < share.runs; index += share.step) {
-    parentPort?.postMessage(simulateSeed(share, index), []);
-  }
-}
+const simulateSeeds = onThreads('batch', simulateSeed);

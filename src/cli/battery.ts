@@ -1,15 +1,15 @@
 import { ASKED_OF_TEAM, TARGETS, batteryRunsOf, checklistOf, testsOf } from '../engine/internal.ts';
 import type { BatteryPlan, BatteryRun } from '../engine/internal.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import { moment } from '../i18n/format.ts';
 import { answerText, batteryRunText, worstAnswerOf } from '../report/operate/wording.ts';
 import { linkTo } from '../share/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
-import { inMs, incidentJson, setupOf, wordingIn } from './incident.ts';
-import { RUN_OPTIONS, RUN_USAGE, languageOf, optionsFrom, parsed } from './options.ts';
+import { incidentJson, setupOf, wordingIn } from './incident.ts';
+import { RUN_OPTIONS, RUN_USAGE, optionsFrom, parsed } from './options.ts';
 import { runTasks } from './tasks.ts';
 import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
+import { inMs } from './report.ts';
 
 export const batteryUsage = (invocation: CommandPrefix): string =>
   `${invocation('battery')} <name | file.json | link> ${RUN_USAGE} [--seed N] ` +
@@ -29,8 +29,7 @@ export async function battery(
   argv: readonly string[],
   invocation = NPM_RUN,
 ): Promise<string | CommandResult> {
-  const cli = CLI_WORDS[languageOf(argv)];
-  const { values, positionals } = parsed(argv, cli, OPTIONS);
+  const { values, positionals, words: cli } = parsed(argv, OPTIONS);
   const options = optionsFrom(values, cli);
   if (options.help) return `${batteryUsage(invocation)}\n`;
   const [what, second] = positionals;

@@ -1,16 +1,16 @@
 /** `swarm --scenario`: searches one given system for the fewest faults that harm it. */
 import { BREAK_RUNS, GOALS } from '../engine/internal.ts';
-import type { BreakGoal } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { findingLines } from '../report/operate/wording.ts';
 import { linkTo } from '../share/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
-import { inMs, incidentJson, setupOf, wordingIn } from './incident.ts';
-import { RUN_OPTIONS, RUN_USAGE, choice, integerOption, optionsFrom } from './options.ts';
+import { incidentJson, setupOf, wordingIn } from './incident.ts';
+import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, seedOptions } from './options.ts';
 import type { parsed } from './options.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
+import { inMs } from './report.ts';
 
 export const breakUsage = `--scenario <name | file.json | link> [--goal ${GOALS.join('|')}] ${RUN_USAGE}`;
 
@@ -22,18 +22,14 @@ export const BREAK_OPTIONS = {
   from: { type: 'string' },
 } as const;
 
-const RUNS_MAX = 100_000;
-
 export async function breakScenario(
   what: string,
   values: ReturnType<typeof parsed<typeof BREAK_OPTIONS>>['values'],
   cli: CliWords,
 ): Promise<CommandResult> {
   const options = optionsFrom(values, cli);
-  const runs = integerOption(cli, '--runs', values.runs ?? String(BREAK_RUNS), 1, RUNS_MAX);
-  const from = integerOption(cli, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const goals =
-    values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS) as BreakGoal];
+  const { runs, from } = seedOptions(cli, values, BREAK_RUNS);
+  const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS)];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(

@@ -1,33 +1,36 @@
 import { createReadStream, statSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { StreamingDecoder } from '../scenario-io/decode.ts';
 import { judgeRecord, recordVerdict } from '../history-io/check.ts';
 import type { JudgedRecord } from '../history-io/check.ts';
 import { MODELS } from '../history-io/models.ts';
 import { RecordReader } from '../history-io/reader.ts';
-import type { ReadOptions, ReadRecord, RecordFormat } from '../history-io/record.ts';
+import type { ReadOptions, ReadRecord } from '../history-io/record.ts';
 import { loadJudge, loadRecords } from '../i18n/catalogues.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { checkedJson, checkedText, parseErrorSummary } from './check-text.ts';
-import { choice, languageOf, optionError } from './options.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
+import { choice, parsed, COMMON_OPTIONS } from './options.ts';
+import { NPM_RUN, UsageError, showProgress } from './usage.ts';
 import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const checkUsage = (invocation: CommandPrefix): string =>
   `${invocation('check')} <file> [--format jsonl|edn|log|auto] ` +
   `[--model ${MODELS.join('|')}|causal|auto] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
-const FORMATS = ['auto', 'jsonl', 'edn', 'log'];
+const OPTIONS = {
+  ...COMMON_OPTIONS,
+  format: { type: 'string' },
+  model: { type: 'string' },
+  init: { type: 'string' },
+  json: { type: 'boolean' },
+} as const;
+
+const FORMATS = ['auto', 'jsonl', 'edn', 'log'] as const;
 
 export async function check(
   argv: readonly string[],
   invocation = NPM_RUN,
 ): Promise<string | CommandResult> {
-  const language = languageOf(argv);
-  const cli = CLI_WORDS[language];
-  const { values, positionals } = parsed(argv, cli);
-  choice(cli, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
+  const { values, positionals, language, words: cli } = parsed(argv, OPTIONS);
   const format = choice(cli, '--format', values.format ?? 'auto', FORMATS);
   const model = choice(cli, '--model', values.model ?? 'auto', ['auto', ...MODELS, 'causal']);
   if (values.help) return `${checkUsage(invocation)}\n`;
@@ -39,7 +42,7 @@ export async function check(
   const judged: JudgedRecord[] = [];
   const options: ReadOptions = {
     name: path.split(/[/\\]/).at(-1)!,
-    format: format === 'auto' ? null : (format as RecordFormat),
+    format: format === 'auto' ? null : format,
     model: MODELS.find((known) => known === model) ?? null,
     ...(values.init !== undefined && { init: valueOf(values.init) }),
   };
@@ -52,25 +55,6 @@ export async function check(
     code: exitCode(judged),
     complaint: parseErrorSummary(judged, words, cli),
   };
-}
-
-function parsed(argv: readonly string[], words: CliWords) {
-  try {
-    return parseArgs({
-      args: [...argv],
-      allowPositionals: true,
-      options: {
-        format: { type: 'string' },
-        model: { type: 'string' },
-        init: { type: 'string' },
-        lang: { type: 'string' },
-        json: { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    });
-  } catch (error) {
-    throw optionError(error, words);
-  }
 }
 
 function valueOf(text: string): unknown {
@@ -94,10 +78,10 @@ async function* recordsOf(
     const decoder = new StreamingDecoder();
     for await (const piece of stream) {
       yield* reader.push(decoder.push(piece as Uint8Array));
-      if (size > 0) progress(`${Math.floor((stream.bytesRead / size) * 100)} %`);
+      if (size > 0) showProgress(`${Math.floor((stream.bytesRead / size) * 100)} %`);
     }
     yield* reader.push(decoder.end());
-    progress('');
+    showProgress();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     // An error without a code is a bug, not a file system error.
@@ -109,10 +93,6 @@ async function* recordsOf(
     );
   }
   yield* reader.end();
-}
-
-function progress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
 }
 
 /** 2 if any history is unreadable, else 1 if any is violated, else 3 if any is unknown, else 0. */

@@ -1,5 +1,4 @@
 /** The `decide` command. The exit code is 1 if no level fits. */
-import { parseArgs } from 'node:util';
 import { dsvFormat } from 'd3-dsv';
 import {
   DECISION_DATA,
@@ -8,8 +7,7 @@ import {
   DEFAULT_DECISION,
 } from '../engine/internal.ts';
 import { ceilingOf, gridTask, planGrid, recommend, summariseCell } from '../engine/internal.ts';
-import type { DecisionInput, DecisionFile, DecisionLevel } from '../engine/internal.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { DecisionInput, DecisionFile } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/decide/en.ts';
 import type { DecideMessages } from '../i18n/decide/en.ts';
@@ -41,7 +39,7 @@ import { failed } from '../scenario-io/decision-notes.ts';
 import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
 import { readRoundTripTable } from '../scenario-io/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../share/decision.ts';
-import { choice, integerOption, languageOf, optionError } from './options.ts';
+import { choice, integerOption, parsed, COMMON_OPTIONS } from './options.ts';
 import { fileText } from './source.ts';
 import { runTasks } from './tasks.ts';
 import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
@@ -50,33 +48,21 @@ import type { CommandPrefix, CommandResult } from './usage.ts';
 export const decideUsage = (invocation: CommandPrefix): string =>
   `${invocation('decide')} (FILE.json | MATRIX.csv | LINK) [--sites "A,B,C"] [--data money|stock|merges] [--levels RAFT,QUORUM,...] [--all-pairs] [--load] [--runs N] [--json | --csv | --html] [--lang en|hi-Latn|hi] [--help]`;
 
+const OPTIONS = {
+  ...COMMON_OPTIONS,
+  sites: { type: 'string' },
+  data: { type: 'string' },
+  levels: { type: 'string' },
+  runs: { type: 'string' },
+  'all-pairs': { type: 'boolean' },
+  load: { type: 'boolean' },
+  json: { type: 'boolean' },
+  csv: { type: 'boolean' },
+  html: { type: 'boolean' },
+} as const;
+
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
 const RUNS_MAX = 1000;
-
-function parsed(argv: readonly string[], words: CliWords) {
-  const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
-  try {
-    return parseArgs({
-      args: [...argv],
-      allowPositionals: true,
-      options: {
-        sites: text,
-        data: text,
-        levels: text,
-        runs: text,
-        lang: text,
-        'all-pairs': flag,
-        load: flag,
-        json: flag,
-        csv: flag,
-        html: flag,
-        help: { ...flag, short: 'h' },
-      },
-    });
-  } catch (error) {
-    throw optionError(error, words);
-  }
-}
 
 /** A name with a comma in it is quoted, as in CSV. */
 const listOf = (text: string): string[] =>
@@ -183,10 +169,8 @@ export async function decide(
   argv: readonly string[],
   invocation = NPM_RUN,
 ): Promise<string | CommandResult> {
-  const language = languageOf(argv);
-  const [words, text] = [CLI_WORDS[language], TEXTS[language]];
-  const { values, positionals } = parsed(argv, words);
-  choice(words, '--lang', values.lang ?? language, Object.keys(TEXTS));
+  const { values, positionals, language, words } = parsed(argv, OPTIONS);
+  const text = TEXTS[language];
   if (values.help) return `${decideUsage(invocation)}\n`;
   const [what, another] = positionals;
   if (what === undefined || another !== undefined)
@@ -206,13 +190,9 @@ export async function decide(
   const { sites, data, levels } = values;
   const file: DecisionFile = {
     ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
-    ...(data !== undefined && {
-      data: choice(words, '--data', data, DECISION_DATA) as DecisionInput['data'],
-    }),
+    ...(data !== undefined && { data: choice(words, '--data', data, DECISION_DATA) }),
     ...(levels !== undefined && {
-      levels: listOf(levels).map(
-        (level) => choice(words, '--levels', level, DECISION_LEVELS) as DecisionLevel,
-      ),
+      levels: listOf(levels).map((level) => choice(words, '--levels', level, DECISION_LEVELS)),
     }),
     ...(values['all-pairs'] && { allPairs: true }),
   };

@@ -1,6 +1,5 @@
 /** `simulate --incident`, and what the other operating commands share with it. */
 import { MODES, modeOf, strategyOf } from '../engine/index.ts';
-import type { Micros } from '../engine/index.ts';
 import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
 import type { Incident, Language } from '../engine/internal.ts';
 import { en } from '../i18n/operate/en.ts';
@@ -14,6 +13,7 @@ import { plainTextOf } from '../report/plain-text.ts';
 import { linkTo } from '../share/link-to.ts';
 import type { ChosenRun } from './chosen-run.ts';
 import type { SimulateOptions } from './options.ts';
+import { inMs } from './report.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
@@ -29,9 +29,6 @@ export const wordingIn = (language: Language): Wording => ({
 
 export const setupOf = ({ name }: Wording, { run, scenario }: ChosenRun): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
-
-export const inMs = (micros: Micros | null): number | null =>
-  micros === null ? null : micros / 1000;
 
 export function incidentJson(incident: Incident) {
   const { requests, wrong, unanswered, inconsistent, classes, broken, kpis } = incident;

@@ -43,6 +43,7 @@ export const simulateUsage = (invocation: CommandPrefix): string =>
   `${invocation('simulate')} <name | file.json | link> ${RUN_USAGE} ` +
   '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--incident [--html] [--targets NAME]] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
 
+const PRESETS = Object.keys(TARGETS) as TargetPreset[];
 const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
 
@@ -54,9 +55,8 @@ export function languageOf(argv: readonly string[]): Language {
 }
 
 export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): SimulateOptions {
-  const words = CLI_WORDS[languageOf(argv)];
+  const { values, positionals, words } = parsed(argv, OPTIONS);
   const { usage } = words;
-  const { values, positionals } = parsed(argv, words, OPTIONS);
   if (positionals.length > 1)
     throw new UsageError(usage.oneScenario({ given: positionals.join(', ') }));
   const what = positionals[0] ?? null;
@@ -88,7 +88,7 @@ type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   return {
     what: null,
-    mode: values.mode === undefined ? null : (choice(words, '--mode', values.mode, MODES) as Mode),
+    mode: values.mode === undefined ? null : choice(words, '--mode', values.mode, MODES),
     strategy: values.strategy ?? null,
     settings: (values.set ?? []).map((text) => setting(words, text)),
     asShipped: values['as-shipped'] ?? false,
@@ -105,18 +105,19 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
     printScenario: values['print-scenario'] ?? false,
     incident: values.incident ?? false,
     html: values.html ?? false,
-    targets: choice(
-      words,
-      '--targets',
-      values.targets ?? 'fintech',
-      Object.keys(TARGETS),
-    ) as TargetPreset,
+    targets: choice(words, '--targets', values.targets ?? 'fintech', PRESETS),
     list: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
-    language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES) as Language,
+    language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES),
   };
 }
+
+/** The options that every command has. */
+export const COMMON_OPTIONS = {
+  lang: { type: 'string' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
 
 /** The options that change a run, and those that every command has. */
 export const RUN_OPTIONS = {
@@ -124,9 +125,8 @@ export const RUN_OPTIONS = {
   strategy: { type: 'string' },
   set: { type: 'string', multiple: true },
   'as-shipped': { type: 'boolean' },
-  lang: { type: 'string' },
   json: { type: 'boolean' },
-  help: { type: 'boolean', short: 'h' },
+  ...COMMON_OPTIONS,
 } as const;
 export const RUN_USAGE =
   '[--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]...';
@@ -147,20 +147,26 @@ const OPTIONS = {
   list: { type: 'boolean' },
 } as const;
 
+/** Parses a command's arguments. `words` are the messages in the language that `--lang` names. */
 export function parsed<const Options extends NonNullable<ParseArgsConfig['options']>>(
   argv: readonly string[],
-  words: CliWords,
   options: Options,
+  allowPositionals = true,
 ) {
+  const language = languageOf(argv);
+  const words = CLI_WORDS[language];
   try {
-    return parseArgs({ args: joinNegativeValues(argv), allowPositionals: true, options });
+    const given = parseArgs({ args: joinNegativeValues(argv), allowPositionals, options });
+    const { lang = language }: { lang?: string } = given.values;
+    choice(words, '--lang', lang, LINK_LANGUAGES);
+    return { ...given, language, words };
   } catch (error) {
-    throw optionError(error, words);
+    throw error instanceof UsageError ? error : optionError(error, words);
   }
 }
 
 /** Rewrites `--seed -1` as `--seed=-1`, so it is reported as a bad number, not an unknown option. */
-export function joinNegativeValues(argv: readonly string[]): string[] {
+function joinNegativeValues(argv: readonly string[]): string[] {
   const words: string[] = [];
   for (const word of argv) {
     const before = words.at(-1) ?? '';
@@ -171,7 +177,7 @@ export function joinNegativeValues(argv: readonly string[]): string[] {
   return words;
 }
 
-export function optionError(error: unknown, { usage }: CliWords): UsageError {
+function optionError(error: unknown, { usage }: CliWords): UsageError {
   const { code, message } = error as { readonly code?: string; readonly message: string };
   const option = /--?[^\s<'"=]+/.exec(message)?.[0] ?? message;
   if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION')
@@ -183,12 +189,12 @@ export function optionError(error: unknown, { usage }: CliWords): UsageError {
   return new UsageError(describe({ option }));
 }
 
-export function choice(
+export function choice<T extends string>(
   words: CliWords,
   option: string,
   value: string,
-  allowed: readonly string[],
-): string {
+  allowed: readonly T[],
+): T {
   const meant = matcher(allowed)(value);
   if (meant !== undefined) return meant;
   const list = allowed.join(', ');
@@ -206,6 +212,18 @@ export function integerOption(
   if (/^\d+$/.test(text) && value >= min && value <= max) return value;
   const limits = { min: String(min), max: String(max) };
   throw new UsageError(words.usage.whole({ option, ...limits, given: text }));
+}
+
+/** `--runs` and `--from`: how many seeds to try, and the first of them. */
+export function seedOptions(
+  words: CliWords,
+  values: { readonly runs?: string; readonly from?: string },
+  usual: number,
+  most = RUNS_MAX,
+) {
+  const runs = integerOption(words, '--runs', values.runs ?? String(usual), 1, most);
+  const last = Number.MAX_SAFE_INTEGER - runs;
+  return { runs, from: integerOption(words, '--from', values.from ?? '1', 0, last) };
 }
 
 function until(words: CliWords, text: string): Micros {

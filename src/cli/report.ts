@@ -108,7 +108,8 @@ const CAUSES: readonly CauseKind[] = [
   'rollback',
   'bug',
 ];
-const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
+export const inMs = (micros: Micros | null): number | null =>
+  micros === null ? null : micros / 1000;
 
 export function simulateRun(
   run: Run,

@@ -5,19 +5,24 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import type { CliCommand } from './commands.ts';
 import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './network.ts';
 import type { Interfaces, NetworkAddress } from './network.ts';
-import { choice, joinNegativeValues, languageOf, optionError, integerOption } from './options.ts';
+import { integerOption, parsed, COMMON_OPTIONS } from './options.ts';
 import { pageServer } from './page-server.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
 
 /** Same address as `npm start`. Browser storage is per origin, so both see the same saved run. */
 const DEFAULTS = { host: '127.0.0.1', port: '4173' };
+
+const OPTIONS = {
+  ...COMMON_OPTIONS,
+  port: { type: 'string' },
+  host: { type: 'string' },
+  open: { type: 'boolean' },
+} as const;
 
 const usage = (invocation: CommandPrefix): string =>
   `${invocation('serve')} [--port ${DEFAULTS.port}] [--host ${DEFAULTS.host}] [--open] [--lang en|hi-Latn|hi] [--help]`;
@@ -27,10 +32,7 @@ export function serveCommand(
   interfaces: () => Interfaces = networkInterfaces,
 ): CliCommand {
   const run: CliCommand['run'] = async (argv, invocation) => {
-    const language = languageOf(argv);
-    const words = CLI_WORDS[language];
-    const { values, positionals } = parsed(argv, words);
-    choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
+    const { values, positionals, words } = parsed(argv, OPTIONS);
     if (values.help) return `${usage(invocation)}\n`;
     if (positionals[0] !== undefined)
       throw new UsageError(words.serve.stray({ given: positionals[0] }));
@@ -69,24 +71,6 @@ function reachLines(
   if (network.length === 0) return [serve.noNetwork];
   const lines = network.map(({ url, name }) => `  ${url}  (${name})`);
   return [serve.network, ...lines, ...(network.length > 1 ? [serve.firstShared] : [])];
-}
-
-function parsed(argv: readonly string[], words: CliWords) {
-  try {
-    return parseArgs({
-      args: joinNegativeValues(argv),
-      allowPositionals: true,
-      options: {
-        port: { type: 'string' },
-        host: { type: 'string' },
-        open: { type: 'boolean' },
-        lang: { type: 'string' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    });
-  } catch (error) {
-    throw optionError(error, words);
-  }
 }
 
 async function listen(server: Server, host: string, port: number, words: CliWords) {

@@ -1,10 +1,8 @@
-import { parseArgs } from 'node:util';
 import { DEFAULT_PROFILE, BUGS, SWARM_PROPERTIES, modesOf, withoutBug } from '../engine/index.ts';
 import { SERIAL_PROFILE } from '../engine/internal.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { BREAK_OPTIONS, breakScenario, breakUsage } from './break.ts';
-import { choice, languageOf, optionError, integerOption } from './options.ts';
+import { choice, parsed, seedOptions } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
@@ -14,6 +12,18 @@ import type { CommandResult, CommandPrefix } from './usage.ts';
 export const swarmUsage = (invocation: CommandPrefix): string =>
   `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo|nakamoto|tendermint] [--serial] [--bug NAME] ` +
   `[--sound] [--all] [--table] [--list-bugs] [--list-promises] [${breakUsage}] [--json] [--lang en|hi-Latn|hi] [--help]`;
+
+const OPTIONS = {
+  ...BREAK_OPTIONS,
+  protocol: { type: 'string' },
+  bug: { type: 'string' },
+  serial: { type: 'boolean' },
+  sound: { type: 'boolean' },
+  all: { type: 'boolean' },
+  table: { type: 'boolean' },
+  'list-bugs': { type: 'boolean' },
+  'list-promises': { type: 'boolean' },
+} as const;
 
 const RUNS = 1000;
 /** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
@@ -30,16 +40,14 @@ const DRAWING = [
   'list-bugs',
   'list-promises',
 ];
+const BUG_NAMES = BUGS.map(({ name }) => name);
 const PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
 
 export async function swarm(
   argv: readonly string[],
   invocation = NPM_RUN,
 ): Promise<string | CommandResult> {
-  const language = languageOf(argv);
-  const words = CLI_WORDS[language];
-  const values = parsed(argv, words);
-  choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
+  const { values, words } = parsed(argv, OPTIONS, false);
   if (values.help) return `${swarmUsage(invocation)}\n`;
   const isGiven = (name: string): boolean => name in values;
   if (values.scenario !== undefined) {
@@ -53,28 +61,8 @@ export async function swarm(
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
-  const runs = integerOption(
-    words,
-    '--runs',
-    values.runs ?? String(values.table ? TABLE_RUNS : RUNS),
-    1,
-    RUNS_MAX,
-  );
-  const from = integerOption(
-    words,
-    '--from',
-    values.from ?? '1',
-    0,
-    Number.MAX_SAFE_INTEGER - runs,
-  );
-  const named =
-    values.bug &&
-    choice(
-      words,
-      '--bug',
-      values.bug,
-      BUGS.map(({ name }) => name),
-    );
+  const { runs, from } = seedOptions(words, values, values.table ? TABLE_RUNS : RUNS, RUNS_MAX);
+  const named = values.bug && choice(words, '--bug', values.bug, BUG_NAMES);
   const protocol = values.protocol && choice(words, '--protocol', values.protocol, PROTOCOLS);
   const bug = BUGS.find(({ name }) => name === named);
   if (bug && protocol && bug.protocol !== protocol) {
@@ -102,27 +90,6 @@ export async function swarm(
     code: result.firstFailure ? 1 : 0,
     complaint: null,
   };
-}
-
-function parsed(argv: readonly string[], words: CliWords) {
-  try {
-    return parseArgs({
-      args: [...argv],
-      options: {
-        ...BREAK_OPTIONS,
-        protocol: { type: 'string' },
-        serial: { type: 'boolean' },
-        bug: { type: 'string' },
-        sound: { type: 'boolean' },
-        all: { type: 'boolean' },
-        table: { type: 'boolean' },
-        'list-bugs': { type: 'boolean' },
-        'list-promises': { type: 'boolean' },
-      },
-    }).values;
-  } catch (error) {
-    throw optionError(error, words);
-  }
 }
 
 interface Listed {

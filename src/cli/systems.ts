@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import {
   BUILT_IN_SYSTEMS,
   loadText,
@@ -12,9 +11,8 @@ import type { Borne, Claim } from '../engine/index.ts';
 import type { SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../scenario-io/system-file.ts';
 import { LINK_LANGUAGES } from '../share/link.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { choice, languageOf, optionError, integerOption } from './options.ts';
+import { choice, parsed, COMMON_OPTIONS, seedOptions } from './options.ts';
 import { fileRun } from './source.ts';
 import { claimsOf } from './systems-runs.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
@@ -23,8 +21,16 @@ import type { CommandResult, CommandPrefix } from './usage.ts';
 export const systemsUsage = (invocation: CommandPrefix): string =>
   `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
+const OPTIONS = {
+  ...COMMON_OPTIONS,
+  runs: { type: 'string' },
+  from: { type: 'string' },
+  print: { type: 'boolean' },
+  'all-languages': { type: 'boolean' },
+  json: { type: 'boolean' },
+} as const;
+
 const RUNS = 20;
-const RUNS_MAX = 100_000;
 
 /** One printed row: a claim that a case study makes about a metric, and the measured result. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
@@ -40,21 +46,11 @@ export async function systems(
   argv: readonly string[],
   invocation = NPM_RUN,
 ): Promise<string | CommandResult> {
-  const language = languageOf(argv);
-  const words = CLI_WORDS[language];
-  const { values, positionals } = parsed(argv, words);
-  choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
+  const { values, positionals, language, words } = parsed(argv, OPTIONS);
   if (values.help) return `${systemsUsage(invocation)}\n`;
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
-  const runs = integerOption(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
-  const from = integerOption(
-    words,
-    '--from',
-    values.from ?? '1',
-    0,
-    Number.MAX_SAFE_INTEGER - runs,
-  );
+  const { runs, from } = seedOptions(words, values, RUNS);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
@@ -129,26 +125,6 @@ function labelOf(
   ].filter(Boolean);
   const label = text[`reading.${reading}`] ?? reading;
   return setup.length === 0 ? label : `${label} (${setup.join(', ')})`;
-}
-
-function parsed(argv: readonly string[], words: CliWords) {
-  try {
-    return parseArgs({
-      args: [...argv],
-      allowPositionals: true,
-      options: {
-        runs: { type: 'string' },
-        from: { type: 'string' },
-        lang: { type: 'string' },
-        print: { type: 'boolean' },
-        'all-languages': { type: 'boolean' },
-        json: { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    });
-  } catch (error) {
-    throw optionError(error, words);
-  }
 }
 
 const rounded = (value: number): string =>

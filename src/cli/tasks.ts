@@ -5,6 +5,7 @@ import { Worker, isMainThread, parentPort, workerData } from 'node:worker_thread
 import { answerTask, startPool } from '../engine/internal.ts';
 import type { OpenTaskWorker, TaskInput, TaskName } from '../engine/internal.ts';
 import type { TaskQuestion, TaskResult } from '../engine/internal.ts';
+import { showProgress } from './usage.ts';
 
 const ROLE = 'cap-local-tasks';
 
@@ -27,15 +28,13 @@ export async function runTasks<Name extends TaskName>(
   progress?: (results: number) => string,
 ): Promise<TaskResult<Name>[][]> {
   const results = inputs.map((): TaskResult<Name>[] => []);
-  const show = (text = ''): void => {
-    if (progress && process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
-  };
+
   let done = 0;
   await startPool({ open, cores: availableParallelism() }, name, inputs, (result, task) => {
     results[task]!.push(result);
-    show(progress?.(++done));
+    if (progress) showProgress(progress(++done));
   }).finished;
-  show();
+  if (progress) showProgress();
   return results;
 }
 

@@ -31,3 +31,8 @@ export function problemLine({ problems }: CliWords, problem: Problem | LinkProbl
 
 /** Replaces non-breaking spaces, so that terminal output can be searched. */
 export const forTerminal = (text: string): string => text.replaceAll('\u00a0', ' ');
+
+/** Overwrites the progress line on a terminal, or clears it. */
+export function showProgress(text = ''): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
+}

@@ -7,7 +7,7 @@ import type { Scenario } from '../../engine/index.ts';
 import { DECISION_RUNS, DEFAULT_DECISION, planGrid } from '../../engine/internal.ts';
 import { decisionText, resolveDecision } from '../../scenario-io/decision-file.ts';
 import { NO_BASELINE, checkOut } from './baseline.ts';
-import { measuredRow, notMeasured } from './rows.ts';
+import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 /** The released engine has no Paxos. */
@@ -55,7 +55,7 @@ export function decisionSpeed(root: string, runs = DECISION_RUNS): BenchRow {
     const baseline = timed(folder, cells);
     const today = timed(root, [[...decide, '--levels', SHARED_LEVELS.join()]]);
     const whole = timed(root, [decide]);
-    const tenths = (value: number): number => Math.round(value * 10) / 10;
+
     return measuredRow('P20', baseline.wall / today.wall, {
       seconds: tenths(today.wall),
       baselineSeconds: tenths(baseline.wall),

@@ -2,13 +2,14 @@
  * P8: cost of sending a frame from the worker to the page as one transferred buffer, relative to a structured
  * clone of the frame's objects. Uses three runs, as in the comparison view.
  */
-import { MODES, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
+import { MODES, createSimulation } from '../../engine/index.ts';
 import type { Mode } from '../../engine/index.ts';
 import { decodeFrame, encodeFrame } from '../../worker/shared/frame.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import { takePicture } from '../../worker/run/picture.ts';
 import { interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
+import { freshRun } from './saturated.ts';
 
 const CUSTOMERS = 200;
 const MOMENT = 8_000_000;
@@ -16,14 +17,8 @@ const TIMES = 2000;
 const ROUNDS = 9;
 
 function frameUnder(mode: Mode): Frame {
-  const simulation = createSimulation({
-    scenario: 'mumbai',
-    mode,
-    settings: [{ path: 'crowd.size', value: CUSTOMERS }],
-    seed: 7,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  });
+  const settings = [{ path: 'crowd.size', value: CUSTOMERS }];
+  const simulation = createSimulation({ ...freshRun('mumbai', mode), settings });
   simulation.runUntil(MOMENT);
   return takePicture(simulation);
 }

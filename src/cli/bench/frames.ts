@@ -10,7 +10,7 @@ import type { ImportTimings } from './import.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { CHARTS, HASH, openLink, partitioned, playground, waitFor } from './playground.ts';
-import { measuredRow, notMeasured } from './rows.ts';
+import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
 import type { PageProfile } from './watch.ts';
@@ -59,7 +59,6 @@ export async function frameTimes(root: string): Promise<BenchRow> {
   });
 }
 
-const tenths = (value: number): number => Math.round(value * 10) / 10;
 const longest = ({ tasks }: PageProfile): number => Math.round(Math.max(0, ...tasks));
 
 function inFlight(): number {

@@ -1,8 +1,7 @@
 /** The `bench` command. Most benchmarks are ratios measured in interleaved rounds. */
-import { parseArgs } from 'node:util';
 import { CLI_WORDS } from '../../i18n/cli/index.ts';
-import { optionError } from '../options.ts';
-import { UsageError } from '../usage.ts';
+import { parsed } from '../options.ts';
+import { UsageError, showProgress } from '../usage.ts';
 import { batchSpeed } from './batch.ts';
 import { offlineCost } from './checks.ts';
 import { browserRate } from './browser.ts';
@@ -57,24 +56,16 @@ export async function bench(argv: readonly string[], root: string): Promise<stri
   const { json, only } = options(argv);
   const rows: Partial<Record<RowName, BenchRow>> = {};
   for (const name of only) {
-    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${name}: ${BENCH_GOALS[name].what}`);
+    showProgress(`${name}: ${BENCH_GOALS[name].what}`);
     const measure = MEASURES[name];
     rows[name] = measure ? await measure(root) : notMeasured(name, 'not measured yet');
   }
-  if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
+  showProgress();
   return json ? `${JSON.stringify(rows)}\n` : only.map((name) => line(name, rows[name]!)).join('');
 }
 
 function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
-  let values: { json?: boolean | undefined; only?: string | undefined };
-  try {
-    ({ values } = parseArgs({
-      args: [...argv],
-      options: { json: { type: 'boolean' }, only: { type: 'string' } },
-    }));
-  } catch (error) {
-    throw optionError(error, CLI_WORDS.en);
-  }
+  const { values } = parsed(argv, { json: { type: 'boolean' }, only: { type: 'string' } }, false);
   const selected = values.only?.split(',') ?? NAMES;
   const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
   if (unknownName !== undefined) {

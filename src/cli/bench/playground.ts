@@ -1,10 +1,11 @@
 import type { Page } from 'playwright';
-import { ENGINE_REVISION, builtIn } from '../../engine/index.ts';
+import { builtIn } from '../../engine/index.ts';
 import type { Micros, Mode, Run } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
 import type { LinkContent } from '../../share/link.ts';
 import type { BuiltPage } from './page.ts';
 import { pollPage } from './watch.ts';
+import { freshRun } from './saturated.ts';
 
 export const PAGE_TIMEOUT_MS = 900_000;
 /** Simulation counts as finished once no worker has posted a message for this long. */
@@ -21,12 +22,8 @@ export const TRAFFIC = {
 export type MapName = 'mumbai' | 'india';
 
 export const playground = (scenario: MapName, traffic: keyof typeof TRAFFIC, mode: Mode): Run => ({
-  scenario,
-  mode,
+  ...freshRun(scenario, mode),
   settings: [...TRAFFIC[traffic]],
-  seed: 7,
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
 });
 
 export function partitioned(run: Run, from: Micros, until: Micros): Run {

@@ -1,0 +1,58 @@
+/** Spreads numbered runs over one worker thread a core. The results do not depend on thread scheduling. */
+import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
+
+/** A thread's runs are `first`, `first + step` and so on, below `count`. */
+interface Share<Input> {
+  readonly role: string;
+  readonly input: Input;
+  readonly count: number;
+  readonly first: number;
+  readonly step: number;
+}
+
+/**
+ * Returns a function that resolves to the results of `work` for the indices below `count`, in order. `hear` gets
+ * each result as it arrives, and stops that result's thread by returning true.
+ *
+ * Worker threads load this same bundle and do their share within this call, so make it last in its module.
+ */
+export function onThreads<Input, Result>(
+  role: string,
+  work: (input: Input, index: number) => Result,
+) {
+  const own = workerData as Share<Input> | null;
+  if (!isMainThread && own?.role === role) {
+    for (let index = own.first; index < own.count; index += own.step) {
+      parentPort!.postMessage([index, work(own.input, index)], []);
+    }
+  }
+
+  return async (
+    input: Input,
+    count: number,
+    hear?: (result: Result, index: number) => boolean | void,
+  ): Promise<Result[]> => {
+    const results: Result[] = [];
+    const step = Math.min(availableParallelism(), count);
+    const runShare = (first: number) =>
+      new Promise<void>((resolve, reject) => {
+        const share: Share<Input> = { role, input, count, first, step };
+        const worker = new Worker(fileURLToPath(import.meta.url), { workerData: share });
+        let stopped = false;
+        worker.on('message', ([index, result]: [number, Result]) => {
+          if (stopped) return;
+          results[index] = result;
+          stopped = hear?.(result, index) === true;
+          if (stopped) void worker.terminate();
+        });
+        worker.on('error', reject).on('exit', (code) => {
+          if (code === 0 || stopped) resolve();
+          else reject(new Error(`a worker ended with code ${code}`));
+        });
+      });
+    await Promise.all(Array.from({ length: step }, (_, first) => runShare(first)));
+    return results;
+  };
+}
