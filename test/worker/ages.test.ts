@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { SECOND, runOf } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 
@@ -11,16 +9,13 @@ const looks = (at: number) =>
 
 /** The state of the client Kabir after reads at 15, 27 and 38 s. His side is partitioned from 20 s on. */
 function phonesUnder(strategy: string) {
-  const run: Run = {
-    scenario: {
-      ...trains,
-      timeline: [{ kind: 'cut', at: 20 * SECOND, fibres: ['dadar-andheri'] }],
-    },
+  const cut = { kind: 'cut' as const, at: 20 * SECOND, fibres: ['dadar-andheri'] };
+  const run = runOf({
+    scenario: { ...trains, timeline: [cut] },
     settings: [{ path: 'strategy', value: strategy }],
     seed: 3,
     interventions: [15, 27, 38].map((at) => looks(at * SECOND)),
-    engineRevision: ENGINE_REVISION,
-  };
+  });
   const simulation = createSimulation(run);
   return [16, 28, 39].map((at) => {
     simulation.runUntil(at * SECOND);

@@ -2,6 +2,7 @@
  * Runs the real store, worker code and engine in one process, with a clock driven by the test. Messages are cloned
  * and transferred as postMessage would.
  */
+import { onTestFinished } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { App } from '../../src/store/state/app.ts';
 import { TRAFFIC_KEY } from '../../src/store/persistence/saved.ts';
@@ -16,12 +17,15 @@ import { openMailbox } from '../../src/worker/run/mailbox.ts';
 import { serve } from '../../src/worker/run/serve.ts';
 import type { ServePorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import type { LinkContent } from '../../src/share/link.ts';
 
 export interface AppHarness {
   readonly app: App;
   readonly state: () => State;
   /** Runs one animation frame of `elapsedMs` and delivers the resulting messages. */
   readonly frame: (elapsedMs?: number) => void;
+  readonly frames: (count: number, elapsedMs?: number) => void;
   /** Runs frames until `done` and returns the elapsed wall time. Throws after `screenMs`. */
   readonly until: (done: (state: State) => boolean, screenMs?: number) => number;
   readonly saved: Map<string, string>;
@@ -167,6 +171,9 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     app,
     state: () => app.store.getState(),
     frame,
+    frames: (count, elapsedMs) => {
+      for (let i = 0; i < count; i++) frame(elapsedMs);
+    },
     until,
     saved,
     tab,
@@ -178,4 +185,41 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     workersOpened: () => opened,
     workersLeft: () => open.length,
   };
+}
+
+/** Skips the guided intro and plays until a leader has been elected. */
+export function freePlay(options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness(options);
+  harness.app.actions.skipOpening();
+  harness.until(({ playhead }) => playhead > 1_100_000);
+  return harness;
+}
+
+/** Skips the guided intro, with reduced motion, and stops the app when the test ends. */
+export function freshPlay(): AppHarness {
+  const harness = openAppHarness({ reducedMotion: true });
+  onTestFinished(() => harness.app.stop());
+  harness.app.actions.skipOpening();
+  harness.frames(20);
+  return harness;
+}
+
+/** True once the page shows the run at the playhead. */
+export const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
+  replaying === null && !rewinding && slice.time === playhead;
+
+export function fragmentOf(link: Parameters<typeof encodeLink>[0]): string {
+  const encoded = encodeLink(link);
+  if (!encoded.ok) throw new Error(encoded.problem.kind);
+  return encoded.value;
+}
+
+/** What the link that the app offers now holds. */
+export function linkOf(
+  { app }: AppHarness,
+  choice: Parameters<App['actions']['link']>[0] = {},
+): LinkContent {
+  const decoded = decodeLink(app.actions.link(choice).fragment);
+  if (!decoded.ok) throw new Error(decoded.problem.kind);
+  return decoded.value;
 }

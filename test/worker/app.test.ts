@@ -1,29 +1,12 @@
-import { describe, expect, test, vi } from 'vitest';
-import { createSimulation, LIMITS } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { ISLAND } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
-import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-// Generous timeout for full simulations on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
-
-function freePlay(options: AppHarnessOptions = {}): AppHarness {
-  const harness = openAppHarness(options);
-  harness.app.actions.skipOpening();
-  harness.until((state) => state.playhead > 1_100_000);
-  return harness;
-}
-
-function prefixHashOf(harness: AppHarness): number {
-  const { run, playhead } = harness.state();
-  const simulation = createSimulation(run);
-  simulation.runUntil(playhead);
-  return simulation.prefixHash();
-}
+import { describe, expect, test } from 'vitest';
+import { LIMITS } from '../../src/engine/index.ts';
+import { ISLAND, simulated, runOf } from '../engine/runs.ts';
+import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
+import type { AppHarness } from './app-harness.ts';
 
 /** Repeats the guided intro's interventions in free play: a partition, a refused and a successful payment. */
-function crisis(harness: AppHarness): void {
+function afterCrisis(): AppHarness {
+  const harness = freePlay();
   const { actions } = harness.app;
   actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);
@@ -34,6 +17,7 @@ function crisis(harness: AppHarness): void {
   harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
   actions.play(false);
   harness.until((state) => state.slice.time === state.playhead);
+  return harness;
 }
 
 describe('interventions in free play', () => {
@@ -43,7 +27,7 @@ describe('interventions in free play', () => {
     const [first, second, third] = harness.state().scenario.fibres.map(({ id }) => id);
     actions.cut([first!]);
     actions.cut([second!]);
-    for (let i = 0; i < frames; i++) harness.frame();
+    harness.frames(frames);
     actions.cut([third!]);
     harness.until(({ run }) => run.interventions.length === 3);
     expect(harness.state().run.interventions).toMatchObject(
@@ -52,8 +36,7 @@ describe('interventions in free play', () => {
   });
 
   test('changing the mode replays the same interventions up to the same time', () => {
-    const harness = freePlay();
-    crisis(harness);
+    const harness = afterCrisis();
     const before = harness.state();
     expect(before.slice.verdict).toBe('ok');
     harness.app.actions.setMode('ap');
@@ -68,27 +51,21 @@ describe('interventions in free play', () => {
   });
 
   test('a link created during a replay omits the previous run’s hash', () => {
-    const harness = freePlay();
-    crisis(harness);
+    const harness = afterCrisis();
     harness.app.actions.play(false);
-    const hash = (): number | null => {
-      const decoded = decodeLink(harness.app.actions.link({}).fragment);
-      if (!decoded.ok) throw new Error(decoded.problem.kind);
-      return decoded.value.prefixHash;
-    };
-    for (let frames = 0; frames < 20; frames++) harness.frame();
+    const hash = () => linkOf(harness).prefixHash;
+    harness.frames(20);
     expect(hash()).toBe(harness.state().slice.prefixHash);
     harness.app.actions.setMode('ap');
     expect(harness.state().run.mode).toBe('ap');
     expect(hash()).toBeNull();
     harness.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
-    for (let frames = 0; frames < 20; frames++) harness.frame();
+    harness.frames(20);
     expect(hash()).toBe(harness.state().slice.prefixHash);
   });
 
   test('can be undone, redone and reverted by “Repair all”', () => {
-    const harness = freePlay();
-    crisis(harness);
+    const harness = afterCrisis();
     const { actions } = harness.app;
     actions.undo();
     harness.until((state) => state.slice.operations.length === 1);
@@ -154,11 +131,11 @@ describe('interventions in free play', () => {
     harness.app.actions.holdFor(true);
     harness.frame();
     const { playhead } = harness.state();
-    for (let i = 0; i < 60; i++) harness.frame();
+    harness.frames(60);
     harness.app.actions.holdFor(false);
     expect(harness.app.frame()?.time).toBeLessThanOrEqual(playhead + 16_000 * 25);
     const stood = harness.app.frame()?.time ?? 0;
-    for (let i = 0; i < 60; i++) harness.frame();
+    harness.frames(60);
     expect(harness.app.frame()?.time).toBeGreaterThan(stood);
   });
 });
@@ -169,7 +146,7 @@ describe('playback speed', () => {
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.speed.because === 'hand', 1000);
     const start = harness.app.frame()?.time ?? 0;
-    for (let i = 0; i < 60; i++) harness.frame();
+    harness.frames(60);
     const shown = (harness.app.frame()?.time ?? 0) - start;
     expect(shown).toBeGreaterThan(30_000);
     expect(shown).toBeLessThan(50_000);
@@ -178,15 +155,16 @@ describe('playback speed', () => {
   test('switching between a fixed speed and Auto does not change the run', () => {
     const harness = freePlay();
     harness.app.actions.setSpeed(10);
-    for (let i = 0; i < 60; i++) harness.frame();
+    harness.frames(60);
     expect(harness.state().speed).toMatchObject({ auto: false, factor: 10 });
     expect(harness.state().playhead).toBeGreaterThan(8_000_000);
     harness.app.actions.setSpeed('auto');
-    for (let i = 0; i < 60; i++) harness.frame();
+    harness.frames(60);
     expect(harness.state().speed).toMatchObject({ auto: true, because: 'calm', factor: 1 });
     harness.app.actions.play(false);
     harness.until((state) => state.slice.time === state.playhead);
-    expect(harness.state().slice.prefixHash).toBe(prefixHashOf(harness));
+    const { run, playhead, slice } = harness.state();
+    expect(slice.prefixHash).toBe(simulated(run, playhead).prefixHash());
   });
 
   test('does not jump ahead after the tab was hidden', () => {
@@ -198,8 +176,7 @@ describe('playback speed', () => {
   });
 
   test('stepping back and forward returns to the same time and hash', () => {
-    const harness = freePlay();
-    crisis(harness);
+    const harness = afterCrisis();
     const { playhead, slice } = harness.state();
     for (const direction of [-1, -1, 1, 1] as const) {
       harness.app.actions.step(direction);
@@ -213,8 +190,7 @@ describe('playback speed', () => {
 
 describe('links and reloads', () => {
   test('a shared link opens paused at the same time and skips the guided intro', () => {
-    const sender = freePlay();
-    crisis(sender);
+    const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
     receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
@@ -224,8 +200,7 @@ describe('links and reloads', () => {
   });
 
   test('no intermediate frame is shown while seeking to a link’s time', () => {
-    const sender = freePlay();
-    crisis(sender);
+    const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const { playhead } = sender.state();
     // Slows the worker so that the seek takes several frames.
@@ -249,8 +224,7 @@ describe('links and reloads', () => {
   });
 
   test('a pasted link leaves the current run on screen until its seek finishes', () => {
-    const sender = freePlay();
-    crisis(sender);
+    const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ lookMs: 7, frameMs: 200 });
     receiver.app.actions.skipOpening();
@@ -270,15 +244,10 @@ describe('links and reloads', () => {
   });
 
   test('warns if a link’s hash differs or its engine revision is different', () => {
-    const sender = freePlay();
-    crisis(sender);
-    const decoded = decodeLink(sender.app.actions.link({}).fragment);
-    if (!decoded.ok) throw new Error('our own link');
-    const link = decoded.value;
+    const sender = afterCrisis();
+    const link = linkOf(sender);
     const noticeFor = (changed: typeof link): unknown => {
-      const encoded = encodeLink(changed);
-      const fragment = encoded.ok ? encoded.value : '';
-      const receiver = openAppHarness({ fragment });
+      const receiver = openAppHarness({ fragment: fragmentOf(changed) });
       receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
       receiver.frame();
       return receiver.state().notice?.key ?? null;
@@ -313,21 +282,12 @@ describe('links and reloads', () => {
     harness.app.actions.openFile(JSON.stringify({ ...scenario, name: 'my-own' }));
     harness.until((state) => state.scenario.name === 'my-own');
     expect(harness.state().playing).toBe(true);
-    harness.app.actions.openFile(
-      JSON.stringify({
-        scenario: 'mumbai',
-        settings: [],
-        seed: 9,
-        interventions: [],
-        engineRevision: 1,
-      }),
-    );
+    harness.app.actions.openFile(JSON.stringify(runOf({ seed: 9, engineRevision: 1 })));
     harness.until((state) => state.run.seed === 9);
   });
 
   test('a reload restores the run, time and language', () => {
-    const before = freePlay();
-    crisis(before);
+    const before = afterCrisis();
     before.app.actions.setLanguage('hi');
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });
@@ -348,13 +308,12 @@ test('a cut’s position along a link is rounded to whole per mille', () => {
 
 describe('the engine worker', () => {
   test('is replaced when it stops responding, and the new one replays to the same time', () => {
-    const harness = freePlay();
-    crisis(harness);
+    const harness = afterCrisis();
     const { playhead } = harness.state();
     const hash = harness.app.frame()?.prefixHash;
     harness.silence();
     harness.app.actions.step(1);
-    for (let i = 0; i < 30; i++) harness.frame();
+    harness.frames(30);
     expect(harness.workersOpened()).toBe(1);
     harness.until(() => harness.workersOpened() === 2, 3000);
     expect(harness.state().notice?.key).toBe('workerReplaced');
@@ -375,13 +334,9 @@ describe('the engine worker', () => {
 test('a run at its time limit refuses interventions and offers to start again', () => {
   const harness = freePlay();
   const { actions } = harness.app;
-  const link = actions.link({}).fragment;
-  const opened = decodeLink(link);
-  if (!opened.ok) throw new Error('a bad link');
-  const run = { ...opened.value.run, interventions: [] };
-  const last = encodeLink({ ...opened.value, run, playhead: LIMITS.played, prefixHash: null });
-  if (!last.ok) throw new Error('too long for a link');
-  actions.openLink(last.value);
+  const link = linkOf(harness);
+  const run = { ...link.run, interventions: [] };
+  actions.openLink(fragmentOf({ ...link, run, playhead: LIMITS.played, prefixHash: null }));
   harness.until(({ playhead, replaying }) => playhead >= LIMITS.played && replaying === null);
   for (const act of [
     () => actions.cut(['harbour']),

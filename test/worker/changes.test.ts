@@ -1,25 +1,17 @@
-import { describe, expect, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
+import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../../src/share/link.ts';
 import type { State } from '../../src/store/state/state.ts';
-import { ISLAND } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
+import { ISLAND, simulated } from '../engine/runs.ts';
+import { openAppHarness, freePlay, isShown } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
-const settled = ({ rewinding, replaying, slice, playhead }: State): boolean =>
-  !rewinding && replaying === null && slice.time === playhead;
-
 function cutOff(options: AppHarnessOptions = {}): AppHarness {
-  const harness = openAppHarness(options);
+  const harness = freePlay(options);
   const { actions } = harness.app;
-  actions.skipOpening();
-  harness.until((state) => state.playhead > 1_100_000);
   actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);
   actions.play(false);
-  harness.until(settled);
+  harness.until(isShown);
   return harness;
 }
 
@@ -48,7 +40,7 @@ describe('undo and redo', () => {
     for (const [, act] of steps) {
       const before = harness.state().run;
       act();
-      harness.until((state) => state.run !== before && settled(state));
+      harness.until((state) => state.run !== before && isShown(state));
       states.push(undoableState(harness.state()));
     }
     // Compare states without the playhead, because each intervention advances it by 1 µs.
@@ -58,7 +50,7 @@ describe('undo and redo', () => {
         expect(harness.state().canUndo, `${kind}, time ${back}`).toBe(true);
         const before = harness.state().run;
         actions.undo();
-        harness.until((state) => state.run !== before && settled(state));
+        harness.until((state) => state.run !== before && isShown(state));
         expect(harness.state().notice).toMatchObject({ key: 'undone', parameters: { kind } });
         expect(moment(undoableState(harness.state()))).toEqual(moment(states[i]));
       }
@@ -66,7 +58,7 @@ describe('undo and redo', () => {
         expect(harness.state().canRedo).toBe(true);
         const before = harness.state().run;
         actions.redo();
-        harness.until((state) => state.run !== before && settled(state));
+        harness.until((state) => state.run !== before && isShown(state));
         expect(moment(undoableState(harness.state()))).toEqual(moment(states[i + 1]));
       }
       expect(harness.state().canRedo).toBe(false);
@@ -78,11 +70,11 @@ describe('undo and redo', () => {
     const { actions } = harness.app;
     const link = actions.link({}).fragment;
     actions.setMode('ap');
-    harness.until((state) => state.mode === 'ap' && settled(state));
+    harness.until((state) => state.mode === 'ap' && isShown(state));
     expect(actions.link({}).fragment).not.toBe(link);
     actions.undo();
-    harness.until((state) => state.mode === 'cp' && settled(state));
-    for (let i = 0; i < 20; i++) harness.frame();
+    harness.until((state) => state.mode === 'cp' && isShown(state));
+    harness.frames(20);
     // Excludes the abandoned branch from the comparison.
     expect(decodeLink(actions.link({ branches: false }).fragment)).toEqual(decodeLink(link));
     expect(harness.address.fragment).toBe(actions.link({}).fragment);
@@ -92,12 +84,12 @@ describe('undo and redo', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     actions.setMode('ap');
-    harness.until((state) => state.mode === 'ap' && settled(state));
+    harness.until((state) => state.mode === 'ap' && isShown(state));
     actions.undo();
-    harness.until((state) => state.mode === 'cp' && settled(state));
+    harness.until((state) => state.mode === 'cp' && isShown(state));
     expect(harness.state().canRedo).toBe(true);
     actions.heal(['harbour']);
-    harness.until((state) => state.run.interventions.length === 2 && settled(state));
+    harness.until((state) => state.run.interventions.length === 2 && isShown(state));
     harness.frame(300);
     expect(harness.state().canRedo).toBe(false);
   });
@@ -107,14 +99,20 @@ describe('a slow replay', () => {
   /** Makes the replay advance about one simulated second per frame. */
   const slow = { lookMs: 7, frameMs: 200 };
 
-  test('reports progress, keeps the previous run on screen, and can be cancelled instantly', () => {
+  function playedLong(): AppHarness {
     const harness = cutOff(slow);
     const { actions } = harness.app;
     actions.setSpeed(100);
     actions.play(true);
     harness.until((state) => state.playhead > 20_000_000, 600_000);
     actions.play(false);
-    harness.until(settled, 600_000);
+    harness.until(isShown, 600_000);
+    return harness;
+  }
+
+  test('reports progress, keeps the previous run on screen, and can be cancelled instantly', () => {
+    const harness = playedLong();
+    const { actions } = harness.app;
     const before = harness.state();
     actions.setMode('ap');
     harness.until((state) => state.replaying === 'slow' && state.reached > 0);
@@ -126,7 +124,7 @@ describe('a slow replay', () => {
 
     actions.giveUp();
     // The previous run is still in memory, so it needs no replay.
-    harness.until((state) => state.mode === 'cp' && settled(state), 1000);
+    harness.until((state) => state.mode === 'cp' && isShown(state), 1000);
     const after = harness.state();
     expect(after.run).toBe(before.run);
     expect(after).toMatchObject({ mode: 'cp', playhead: before.playhead, canRedo: true });
@@ -134,9 +132,9 @@ describe('a slow replay', () => {
     expect(after.notice).toMatchObject({ key: 'stopped', action: 'redo' });
     actions.heal(ISLAND);
     harness.until((state) => state.slice.groups.length === 1);
-    const again = createSimulation(harness.state().run);
-    again.runUntil(harness.state().slice.time);
-    expect(again.traceHash()).toBe(harness.state().slice.traceHash);
+    expect(simulated(harness.state().run, harness.state().slice.time).traceHash()).toBe(
+      harness.state().slice.traceHash,
+    );
   });
 
   test('that is cancelled after a reload falls back to a fresh run', () => {
@@ -149,26 +147,21 @@ describe('a slow replay', () => {
     const harness = openAppHarness({ saved: sender.saved, ...slow });
     harness.until((state) => state.replaying === 'blank' && state.reached > 0);
     harness.app.actions.giveUp();
-    harness.until((state) => settled(state) && state.playhead > 0, 5000);
+    harness.until((state) => isShown(state) && state.playhead > 0, 5000);
     expect(harness.state().run.interventions).toEqual([]);
     expect(harness.state().notice).toMatchObject({ key: 'stopped', action: 'redo' });
     harness.app.actions.redo();
-    harness.until((state) => state.run.interventions.length > 0 && settled(state), 600_000);
+    harness.until((state) => state.run.interventions.length > 0 && isShown(state), 600_000);
     expect(harness.state().run.interventions).toEqual(run.interventions);
     expect(harness.state().slice.time).toBeGreaterThanOrEqual(playhead);
   });
 
   test('to undo an old intervention keeps the worker responsive', () => {
-    const harness = cutOff(slow);
+    const harness = playedLong();
     const { actions } = harness.app;
-    actions.setSpeed(100);
-    actions.play(true);
-    harness.until((state) => state.playhead > 20_000_000, 600_000);
-    actions.play(false);
-    harness.until(settled, 600_000);
     actions.undo();
     harness.until((state) => state.replaying === 'bound');
-    harness.until((state) => settled(state) && state.slice.groups.length === 1, 600_000);
+    harness.until((state) => isShown(state) && state.slice.groups.length === 1, 600_000);
     expect(harness.state().run.interventions).toEqual([]);
     // A replacement would have opened a second worker.
     expect(harness.workersOpened()).toBe(1);

@@ -1,12 +1,10 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run } from '../../src/engine/index.ts';
 import type { UntimedIntervention } from '../../src/store/state/state.ts';
 import { ISLAND, simulated, SECOND } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 interface SystemSnapshot {
   readonly run: Run;
@@ -24,7 +22,7 @@ function shown({ app }: AppHarness): readonly SystemSnapshot[] {
 
 function rest(harness: AppHarness): void {
   harness.app.actions.play(false);
-  for (let i = 0; i < 30; i++) harness.frame();
+  harness.frames(30);
 }
 
 function playUntil(harness: AppHarness, moment: number): void {
@@ -77,6 +75,20 @@ function expectInterventions(
   kinds: readonly (readonly UntimedIntervention['kind'][])[],
 ): void {
   expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
+}
+
+/** The main run (AP) replies at once; the compared one (CP) waits for a majority. */
+function payWhileCutOff(harness: AppHarness): void {
+  const { actions } = harness.app;
+  actions.setMode('ap');
+  rest(harness);
+  actions.cut(ISLAND);
+  playUntil(harness, 2 * SECOND);
+  actions.setSpeed(1 / 25);
+  actions.pay('asha', 100);
+  const waits = () =>
+    harness.app.comparedApps()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
+  harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
 }
 
 describe('comparing three runs side by side', () => {
@@ -278,16 +290,7 @@ describe('an intervention that one compared run would refuse', () => {
   test('applies to no run while the client has a request in flight in any of them', () => {
     const harness = compared(['cp']);
     const { actions } = harness.app;
-    // The main run (AP) replies at once; the compared one (CP) waits for a majority.
-    actions.setMode('ap');
-    rest(harness);
-    actions.cut(ISLAND);
-    playUntil(harness, 2 * SECOND);
-    actions.setSpeed(1 / 25);
-    actions.pay('asha', 100);
-    const waits = () =>
-      harness.app.comparedApps()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
-    harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
+    payWhileCutOff(harness);
     actions.pay('asha', 100);
     expect(harness.state().notice?.key).toBe('busy');
     rest(harness);
@@ -304,7 +307,7 @@ describe('the playhead in a comparison', () => {
     harness.silence();
     harness.frame();
     const { playhead } = harness.state();
-    for (let i = 0; i < 20; i++) harness.frame();
+    harness.frames(20);
     expect(harness.state().playhead - playhead).toBeLessThan(SECOND / 20);
     harness.until((state) => state.playhead > playhead + SECOND);
     expect(harness.state().notice?.key).toBe('workerReplaced');
@@ -336,16 +339,16 @@ test('closing a comparison leaves the main run unchanged', () => {
   expect(harness.state().comparedRuns).toEqual([]);
 });
 
+function failsUnderTunable(run: Run) {
+  if (run.mode === 'tunable') throw new Error('broken on purpose');
+  return simulated(run, 0);
+}
+
 test('a compared run that throws reports the failure without blocking playback', () => {
-  const harness = compared(['ap'], {
-    createSimulation: (run) => {
-      if (run.mode === 'tunable') throw new Error('broken on purpose');
-      return simulated(run, 0);
-    },
-  });
+  const harness = compared(['ap'], { createSimulation: failsUnderTunable });
   const [comparedRun] = harness.app.comparedApps();
   comparedRun?.actions.setMode('tunable');
-  for (let i = 0; i < 5; i++) harness.frame();
+  harness.frames(5);
   expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
   playUntil(harness, 4 * SECOND);
   comparedRun?.actions.setMode('ap');
@@ -354,22 +357,10 @@ test('a compared run that throws reports the failure without blocking playback',
 });
 
 test('a compared run that throws with a request in flight does not block later interventions', () => {
-  const harness = compared(['cp'], {
-    createSimulation: (run) => {
-      if (run.mode === 'tunable') throw new Error('broken on purpose');
-      return simulated(run, 0);
-    },
-  });
+  const harness = compared(['cp'], { createSimulation: failsUnderTunable });
   const { actions } = harness.app;
   const [comparedRun] = harness.app.comparedApps();
-  actions.setMode('ap');
-  rest(harness);
-  actions.cut(ISLAND);
-  playUntil(harness, 2 * SECOND);
-  actions.setSpeed(1 / 25);
-  actions.pay('asha', 100);
-  const waits = () => comparedRun?.store.getState().slice.phones[0]?.last?.outcome === null;
-  harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
+  payWhileCutOff(harness);
   comparedRun?.actions.setMode('tunable');
   rest(harness);
   expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');

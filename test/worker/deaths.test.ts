@@ -3,31 +3,22 @@
  * interventions are restored. The app gives up on a worker that keeps dying.
  */
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
-import { ms } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
+import { ms, simulated } from '../engine/runs.ts';
+import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const RUNS = process.env['PROVE'] ? 200 : 8;
 const HOST = 'bkc';
-
-function freePlay(options: AppHarnessOptions = {}): AppHarness {
-  const harness = openAppHarness(options);
-  harness.app.actions.skipOpening();
-  harness.until((state) => state.playhead > ms(1100));
-  return harness;
-}
 
 function rest(harness: AppHarness): void {
   harness.app.actions.play(false);
   for (let quiet = 0; quiet < 10; quiet++) {
     harness.until((state) => state.replaying === null && harness.app.frame() !== null);
-    for (let i = 0; i < 20; i++) harness.frame();
+    harness.frames(20);
   }
 }
 
@@ -63,13 +54,13 @@ test('the run’s state survives workers dying or hanging at random times', () =
     const done = ['skew'];
     for (const { after, next, silent, acts } of deaths) {
       app.actions.play(true);
-      for (let i = 0; i < next; i++) harness.frame();
+      harness.frames(next);
       const intervention = INTERVENTIONS[(done.length - 1) % INTERVENTIONS.length]!;
       if (acts) {
         app.actions.intervene(intervention);
         done.push(intervention.kind);
       }
-      for (let i = 0; i < after; i++) harness.frame();
+      harness.frames(after);
       const before = state().playhead;
       if (silent) harness.silence();
       else harness.breakLine();
@@ -81,9 +72,7 @@ test('the run’s state survives workers dying or hanging at random times', () =
     expect(trouble).toBeNull();
     expect(state().branches).toEqual(branches);
     expect(run.interventions.map(({ kind }) => kind)).toEqual(done);
-    const alone = createSimulation(run);
-    alone.runUntil(playhead);
-    expect(slice.traceHash).toBe(alone.traceHash());
+    expect(slice.traceHash).toBe(simulated(run, playhead).traceHash());
   });
   fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
@@ -165,7 +154,7 @@ describe('a dying worker', () => {
   test('is always replaced if it made progress before dying', () => {
     const harness = freePlay();
     for (let i = 0; i < 20; i++) {
-      for (let frames = 0; frames < 30; frames++) harness.frame();
+      harness.frames(30);
       harness.breakLine();
     }
     expect(harness.state().trouble).toBeNull();

@@ -5,14 +5,14 @@ import { stretchesOf } from '../../src/worker/space-time/time.ts';
 const SPAN = 1200;
 /** The maximum width of an idle period. */
 const QUIET = 100;
+const PAYMENTS = [
+  [500, 600],
+  [60_000, 60_150],
+] as const;
 
 describe('the diagram’s time segments', () => {
   test('show two payments a minute apart at the same scale, compressing the gap', () => {
-    const busy = [
-      [500, 600],
-      [60_000, 60_150],
-    ] as const;
-    expect(stretchesOf(busy, 70_000, SPAN, 0)).toEqual([
+    expect(stretchesOf(PAYMENTS, 70_000, SPAN, 0)).toEqual([
       { from: 0, to: 500, width: QUIET },
       { from: 500, to: 600, width: 100 },
       { from: 600, to: 60_000, width: QUIET },
@@ -22,11 +22,7 @@ describe('the diagram’s time segments', () => {
   });
 
   test('omit time before the start of the retained log', () => {
-    const busy = [
-      [500, 600],
-      [60_000, 60_150],
-    ] as const;
-    expect(stretchesOf(busy, 60_150, SPAN, 1000)).toEqual([
+    expect(stretchesOf(PAYMENTS, 60_150, SPAN, 1000)).toEqual([
       { from: 60_000, to: 60_150, width: 150 },
     ]);
     expect(stretchesOf([], 60_150, SPAN, 1000)).toEqual([]);

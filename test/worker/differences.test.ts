@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createSimulation, operationId } from '../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { differences, differingOperations } from '../../src/worker/run/differences.ts';
@@ -8,8 +8,6 @@ import type { HistoryPrefix } from '../../src/worker/run/differences.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, runOf, simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
   for (const one of operations) {
@@ -35,8 +33,8 @@ function bruteForce(here: HistoryPrefix, there: HistoryPrefix): string[] {
     .toSorted();
 }
 
-const found = (here: HistoryPrefix, there: HistoryPrefix): string[] =>
-  differingOperations(here, there)
+const linesOf = (operations: ReturnType<typeof differingOperations>): string[] =>
+  operations
     .map(({ here: a, there: b, fates }) => {
       const { client, invokedAt } = (a ?? b)!;
       return `${client} ${invokedAt} ${fates.join(' ')}`;
@@ -86,8 +84,8 @@ const historyArbitrary = fc
 test('a diff lists exactly the operations whose outcomes differ', () => {
   fc.assert(
     fc.property(historyArbitrary, historyArbitrary, (here, there) => {
-      expect(found(here, there)).toEqual(bruteForce(here, there));
-      expect(found(here, here)).toEqual([]);
+      expect(linesOf(differingOperations(here, there))).toEqual(bruteForce(here, there));
+      expect(linesOf(differingOperations(here, here))).toEqual([]);
     }),
     { numRuns: 1000 },
   );
@@ -109,14 +107,7 @@ test('the diff of two real runs with repairs 200 ms apart matches a brute-force 
   }));
   const { operations } = differences(late, early);
   expect(operations.length).toBeGreaterThan(0);
-  expect(
-    operations
-      .map(({ here, there, fates }) => {
-        const { client, invokedAt } = (here ?? there)!;
-        return `${client} ${invokedAt} ${fates.join(' ')}`;
-      })
-      .toSorted(),
-  ).toEqual(bruteForce(sides[0]!, sides[1]!));
+  expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
 test('a branch without changes equals the original run at 50 random times', () => {

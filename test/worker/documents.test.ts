@@ -1,19 +1,17 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../src/engine/validation/limits.ts';
-import { createSimulation, differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';
+import { differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { EngineDifference, Mode, Run } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { encodeLink } from '../../src/share/link.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
-import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
+import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { LARGE } from './large.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 function freePlay(saved?: Map<string, string>): AppHarness {
   const harness = openAppHarness(saved ? { saved } : {});
@@ -136,9 +134,9 @@ describe('a link from another engine revision', () => {
 
   function opened(run: Run, engineRevision: number, firstContradiction: number | null): AppHarness {
     const link = { playhead: ms(3500), prefixHash: 1, firstContradiction, language: null };
-    const encoded = encodeLink({ run: { ...run, engineRevision }, ...link });
-    if (!encoded.ok) throw new Error(encoded.problem.kind);
-    const harness = openAppHarness({ fragment: encoded.value });
+    const harness = openAppHarness({
+      fragment: fragmentOf({ run: { ...run, engineRevision }, ...link }),
+    });
     atRest(harness);
     return harness;
   }
@@ -204,11 +202,9 @@ describe('a link from another engine revision', () => {
 
   test('says that the run is identical if its hash matches', () => {
     const harness = openAppHarness({});
-    const simulation = createSimulation(clean);
-    simulation.runUntil(ms(3500));
+    const simulation = simulated(clean, ms(3500));
     const link = { playhead: ms(3500), prefixHash: simulation.prefixHash() };
-    const encoded = encodeLink({ run: { ...clean, engineRevision: 2 }, ...link });
-    harness.app.actions.openLink(encoded.ok ? encoded.value : '');
+    harness.app.actions.openLink(fragmentOf({ run: { ...clean, engineRevision: 2 }, ...link }));
     atRest(harness);
     const { notice } = harness.state();
     expect(notice && revisionText(en, notice.parameters)).toBe(
@@ -219,8 +215,7 @@ describe('a link from another engine revision', () => {
   test('is upgraded to the current revision, including in links shared from it', () => {
     const harness = opened(violated, newer, null);
     expect(harness.state().run.engineRevision).toBe(ENGINE_REVISION);
-    const next = decodeLink(harness.app.actions.link({}).fragment);
-    expect(next.ok && next.value.run.engineRevision).toBe(ENGINE_REVISION);
+    expect(linkOf(harness).run.engineRevision).toBe(ENGINE_REVISION);
     const again = openAppHarness({ fragment: harness.app.actions.link({}).fragment });
     atRest(again);
     expect(again.state().notice).toBeNull();

@@ -1,11 +1,9 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 import { ISLAND, ms, runOf } from '../ui/runs.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 /** Wraps a simulation so that it throws at `end`, or 500 ms after a payment of ₹13. */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
@@ -41,18 +39,15 @@ function engineThatBreaks(end: number): typeof createSimulation {
   };
 }
 
-function freePlay(create: typeof createSimulation): AppHarness {
-  const harness = openAppHarness({ createSimulation: create });
-  const { actions } = harness.app;
-  actions.skipOpening();
-  harness.until((state) => state.playhead > ms(1100));
-  actions.cut(ISLAND);
+function cutOff(create: typeof createSimulation): AppHarness {
+  const harness = freePlay({ createSimulation: create });
+  harness.app.actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);
   return harness;
 }
 
 function settled(harness: AppHarness): void {
-  for (let i = 0; i < 600; i++) harness.frame();
+  harness.frames(600);
 }
 
 const broken: Run = runOf({ seed: BROKEN_SEED });
@@ -61,7 +56,7 @@ describe('a run whose simulation throws', () => {
   test.each([0, ms(3000), ms(7000)])(
     'at %i µs is replaced by the previous run, with a notice',
     (end) => {
-      const harness = freePlay(engineThatBreaks(end));
+      const harness = cutOff(engineThatBreaks(end));
       const { run } = harness.state();
       harness.app.actions.openFile(JSON.stringify(broken));
       harness.app.actions.play(true);
@@ -77,7 +72,7 @@ describe('a run whose simulation throws', () => {
   );
 
   test('after an intervention is rolled back to before that intervention', () => {
-    const harness = freePlay(engineThatBreaks(Infinity));
+    const harness = cutOff(engineThatBreaks(Infinity));
     const { run } = harness.state();
     harness.app.actions.pay('ravi', 13);
     settled(harness);
@@ -121,9 +116,7 @@ describe('a run that needs the lazy-loaded engine', () => {
 
   test('reports a failed download, restores the previous run and succeeds on retry', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
-    const harness = openAppHarness({ loadFullEngine: () => fetch() });
-    harness.app.actions.skipOpening();
-    harness.until((state) => state.playhead > ms(1100));
+    const harness = freePlay({ loadFullEngine: () => fetch() });
     const { run } = harness.state();
     harness.app.actions.openFile(JSON.stringify(strange));
     await fetched(harness);

@@ -1,11 +1,8 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { decodeFrame } from '../../src/worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
-import { RunHost } from '../../src/worker/run/run-host.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { hostOf, clockOf, hashAt, runWith } from './opening-run.ts';
 
 const NONE = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
 
@@ -21,23 +18,8 @@ const FAULTS: readonly UntimedIntervention[] = [
   { kind: 'move', client: 'asha', host: 'vashi' },
 ];
 
-function hosted(): RunHost {
-  let ms = 0;
-  const run = {
-    scenario: 'mumbai',
-    mode: 'ap' as const,
-    settings: [],
-    seed: 3,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
-  const checkpoint = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
-  // The clock advances 1 s per read, so summaries are never throttled.
-  return new RunHost(checkpoint, { createSimulation, wallMs: () => (ms += 1000) });
-}
-
-const hashAt = (host: RunHost, time: number): number =>
-  decodeFrame(host.frame(time, Infinity).block).prefixHash;
+// The clock advances 1 s per read, so summaries are never throttled.
+const hosted = () => hostOf(runWith('ap', [], 3), clockOf(1000));
 
 test.each(FAULTS)(
   'the fault %o appears in the summary, is refused if repeated, and can be undone and redone',

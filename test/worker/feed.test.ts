@@ -1,24 +1,18 @@
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { EVENT_LOG_LINES } from '../../src/engine/event-log/event-log.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoInspection, LogEvent, Intervention, Run } from '../../src/engine/index.ts';
 import { FeedReceiver, FeedSender } from '../../src/worker/shared/feed-delta.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
+import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from './opening-run.ts';
 
-// Generous timeout for full simulations on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
-
-/** A wall clock that advances 250 ms per read, so updates are never throttled. */
-function patientClock(): () => number {
-  let now = 0;
-  return () => (now += 250);
-}
-
-function hostOf(run: Run, wallMs = patientClock()): RunHost {
-  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
+/** A host that sends its event log. Its wall clock advances 250 ms per read, so updates are never throttled. */
+function watched(run: Run, wallMs = clockOf(250)): RunHost {
+  const host = hostOf(run, wallMs);
+  host.watch(true);
+  return host;
 }
 
 function straight(run: Run, until: number): readonly LogEvent[] {
@@ -35,8 +29,7 @@ const TIMES = [900_000, 1_100_000, 1_900_000, 2_200_000, 2_450_000, 3_050_000, 3
 
 describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode) => {
   test('matches an uninterrupted run after seeks in any order', () => {
-    const host = hostOf(runWith(mode));
-    host.watch(true);
+    const host = watched(runWith(mode));
     for (const index of [6, 0, 3, 5, 1, 4, 2]) {
       const time = TIMES[index] ?? 0;
       expect(feedAt(host, time)).toEqual(straight(runWith(mode), time));
@@ -44,8 +37,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode)
   });
 
   test('follows the current branch after branching and after undo', () => {
-    const host = hostOf(runWith(mode));
-    host.watch(true);
+    const host = watched(runWith(mode));
     const before = feedAt(host, 3_900_000);
     feedAt(host, 1_200_000);
     host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] });
@@ -82,8 +74,7 @@ test('log events are ordered by start time and numbered consecutively', () => {
 
 test('a full event log keeps only the newest events and is still exact after seeking back', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
-  const host = hostOf(run);
-  host.watch(true);
+  const host = watched(run);
   const late = feedAt(host, 30_000_000);
   expect(late.length).toBe(EVENT_LOG_LINES);
   expect(late[0]?.serial).toBeGreaterThan(0);
@@ -94,7 +85,7 @@ test('a full event log keeps only the newest events and is still exact after see
 
 describe('event log and inspector updates', () => {
   test('are sent only while the panel is open and the data has changed', () => {
-    const host = hostOf(runWith('cp'));
+    const host = hostOf(runWith('cp'), clockOf(250));
     const closed = host.frame(2_000_000, Infinity);
     expect([closed.feed, closed.inside, closed.settled]).toEqual([null, null, true]);
     host.watch(true);
@@ -112,8 +103,7 @@ describe('event log and inspector updates', () => {
 
   test('are sent at most five times a second, and the final one is exact', () => {
     let wall = 0;
-    const host = hostOf(runWith('cp'), () => wall);
-    host.watch(true);
+    const host = watched(runWith('cp'), () => wall);
     const sent: number[] = [];
     for (let time = 1_000_000; time < 3_000_000; time += 16_000) {
       wall += 16;
@@ -129,19 +119,15 @@ describe('event log and inspector updates', () => {
 });
 
 test('opening the event log and inspector does not change the run', () => {
-  const [watched, alone] = [hostOf(runWith('ap')), hostOf(runWith('ap'))];
-  watched.watch(true);
-  watched.inspect(true);
-  for (const time of TIMES) watched.frame(time, Infinity);
-  expect(watched.frame(3_900_000, Infinity).block[1]).toBe(
-    alone.frame(3_900_000, Infinity).block[1],
-  );
-  expect(watched.checkpoint.run).toEqual(alone.checkpoint.run);
+  const [open, alone] = [watched(runWith('ap')), hostOf(runWith('ap'), clockOf(250))];
+  open.inspect(true);
+  for (const time of TIMES) open.frame(time, Infinity);
+  expect(open.frame(3_900_000, Infinity).block[1]).toBe(alone.frame(3_900_000, Infinity).block[1]);
+  expect(open.checkpoint.run).toEqual(alone.checkpoint.run);
 });
 
 test('the page reconstructs the event log from deltas after any sequence of seeks', () => {
-  const host = hostOf(runWith('ap'));
-  host.watch(true);
+  const host = watched(runWith('ap'));
   const [sender, receiver] = [new FeedSender(), new FeedReceiver()];
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 4_000_000 }), { maxLength: 6 }), (looks) => {
@@ -158,8 +144,7 @@ test('the page reconstructs the event log from deltas after any sequence of seek
 });
 
 test('unchanged log events are not sent again', () => {
-  const host = hostOf(runWith('cp', []));
-  host.watch(true);
+  const host = watched(runWith('cp', []));
   const sender = new FeedSender();
   const first = sender.pack(feedAt(host, 1_000_000));
   expect(first.changed.length).toBe(first.length);
@@ -173,11 +158,10 @@ describe('the inspector data', () => {
       ...OPENING_INTERVENTIONS.slice(0, 4),
       { kind: 'crash', at: 2_700_000, host: 'worli' },
     ];
-    const host = hostOf(runWith('cp', interventions));
+    const host = hostOf(runWith('cp', interventions), clockOf(250));
     host.inspect(true);
     const { inside } = host.frame(2_900_000, Infinity);
-    const truth = createSimulation(runWith('cp', interventions));
-    truth.runUntil(2_900_000);
+    const truth = simulated(runWith('cp', interventions), 2_900_000);
     inside?.replicas.forEach((replica, slot) => {
       const facts = truth.facts(slot);
       expect(replica.up).toBe(facts !== undefined);
@@ -194,7 +178,7 @@ describe('the inspector data', () => {
   });
 
   test('shows Dynamo hints, suspected peers and differing Merkle roots until the partition heals', () => {
-    const host = hostOf(runWith('ap'));
+    const host = hostOf(runWith('ap'), clockOf(250));
     host.inspect(true);
     const rootsAt = (time: number) => {
       const { inside } = host.frame(time, Infinity);

@@ -27,6 +27,14 @@ const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   spare: null,
 });
 
+const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWorker => ({
+  type: 'intervene',
+  runId: 1,
+  question: 1,
+  time,
+  interventions,
+});
+
 /** A fake network on which the test resolves or rejects each fetch. */
 function wire() {
   const open: { readonly comes: () => void; readonly fails: () => void }[] = [];
@@ -80,20 +88,16 @@ describe('lazy-loading the full engine in the worker', () => {
 
   test('starts as a prefetch on the first cut and is retried on the next cut if it fails', async () => {
     const { hear, said, settle, fetches } = opened();
-    const act = (interventions: readonly UntimedIntervention[]): ToWorker => ({
-      type: 'intervene',
-      runId: 1,
-      question: 1,
-      time: 1000,
-      interventions,
-    });
+
     hear(load(1, plain));
-    hear(act([{ kind: 'invoke', client: 'asha', act: { kind: 'check', key: 'wallet' } }]));
+    hear(
+      intervene(1000, { kind: 'invoke', client: 'asha', act: { kind: 'check', key: 'wallet' } }),
+    );
     expect(fetches()).toBe(0);
-    hear(act([{ kind: 'cut', fibres: ['harbour'] }]));
+    hear(intervene(1000, { kind: 'cut', fibres: ['harbour'] }));
     expect(fetches()).toBe(1);
     await settle('fails');
-    hear(act([{ kind: 'cut', fibres: ['rail'] }]));
+    hear(intervene(1000, { kind: 'cut', fibres: ['rail'] }));
     await settle('comes');
     expect(fetches()).toBe(2);
     said();
@@ -107,13 +111,7 @@ describe('lazy-loading the full engine in the worker', () => {
     hear(frame(1));
     said();
     const intervention: UntimedIntervention = { kind: 'switch', service: 'main', mode: 'ap' };
-    hear({
-      type: 'intervene',
-      runId: 1,
-      question: 1,
-      time: 1_500_000,
-      interventions: [intervention],
-    });
+    hear(intervene(1_500_000, intervention));
     hear(frame(1));
     expect(said()).toEqual(['fetching 1']);
     await settle('comes');
@@ -125,6 +123,7 @@ describe('lazy-loading the full engine in the worker', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
+    const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
     test('through interventions copied from a compared run', async () => {
       const { hear, said, settle } = opened();
@@ -137,7 +136,7 @@ describe('lazy-loading the full engine in the worker', () => {
 
     test('through the redo stack', async () => {
       const { hear, said, settle } = opened();
-      hear({ type: 'load', runId: 1, checkpoint: { ...checkpointAt(plain), undone: [[act]] } });
+      hear({ type: 'load', runId: 1, checkpoint: withRedo });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear(frame(1));
@@ -156,12 +155,7 @@ describe('lazy-loading the full engine in the worker', () => {
     test('through the redo stack when the worker holds the run', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
-      hear({
-        type: 'load',
-        runId: 1,
-        from: 0,
-        checkpoint: { ...checkpointAt(plain), undone: [[act]] },
-      });
+      hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear({ ...frame(1), time: at });

@@ -1,17 +1,15 @@
 /** Long runs share data instead of duplicating it. */
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/client/client.ts';
 import type { EngineListener } from '../../src/worker/client/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import { NUMBERS } from '../../src/worker/shared/packed.ts';
-import { RunHost } from '../../src/worker/run/run-host.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, ms, runOf } from '../engine/runs.ts';
-import { checkpointAt } from './opening-run.ts';
+import { ISLAND, ms, runOf, simulated } from '../engine/runs.ts';
+import { checkpointAt, hostOf } from './opening-run.ts';
 
 const crowd = (size: number) => [{ path: 'crowd.size', value: size }];
 const RUN = runOf({
@@ -25,11 +23,7 @@ const DEAF = {
   onReplaced: () => undefined,
 } as unknown as EngineListener;
 
-function sliceAt(time: number, run = RUN) {
-  const simulation = createSimulation(run);
-  simulation.runUntil(time);
-  return takeSlice(simulation, run);
-}
+const sliceAt = (time: number, run = RUN) => takeSlice(simulated(run, time), run);
 
 test('received operation records share equal sub-objects without changing their values', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
@@ -70,10 +64,7 @@ test.runIf(process.env['PROVE'])(
   'the played run shares its history records with the look-ahead simulation',
   () => {
     let now = 0;
-    const host = new RunHost(checkpointAt(runOf({ mode: 'cp', settings: crowd(200) })), {
-      createSimulation,
-      wallMs: () => now,
-    });
+    const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);
     const END = ms(16_000);
     for (let time = 0; time < END; time += ms(200)) {
       host.approach(time + ms(400), Infinity);

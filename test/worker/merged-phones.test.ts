@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
-import { createSimulation } from '../../src/engine/index.ts';
+import { SECOND, simulated } from '../engine/runs.ts';
 import type { ChangeFields, Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
@@ -26,8 +25,7 @@ const friends: Scenario = {
 
 function at(scenario: Scenario, seconds: number, key: string, interventions: Intervention[]) {
   const run: Run = { scenario, settings: [], seed: 7, interventions, engineRevision: 1 };
-  const simulation = createSimulation(run);
-  simulation.runUntil(seconds * SECOND);
+  const simulation = simulated(run, seconds * SECOND);
   const service = Object.keys(scenario.services).find(
     (id) => scenario.services[id]!.initial[key] !== undefined,
   )!;

@@ -1,14 +1,10 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { openAppHarness } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 test('stepping in presenter view ends at the run’s start or, going forward, once the replicas converge', () => {
   const harness = openAppHarness();
   const { app, state } = harness;
-  const settle = (): void => {
-    for (let i = 0; i < 40; i++) harness.frame();
-  };
+  const settle = (): void => harness.frames(40);
   const step = (direction: 1 | -1) => {
     app.actions.requestTimeline({ kind: 'step', by: 'narrated', direction });
     settle();

@@ -1,6 +1,9 @@
+import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import type { RunCheckpoint } from '../../src/worker/shared/messages.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
+import { RunHost } from '../../src/worker/run/run-host.ts';
+import { decodeFrame } from '../../src/worker/shared/frame.ts';
 
 export const OPENING_INTERVENTIONS: Intervention[] = [
   pay(1_000_001, 'asha', 100),
@@ -21,3 +24,17 @@ export function runWith(
 export function checkpointAt(run: Run, playhead = 0): RunCheckpoint {
   return { run, playhead, frontier: playhead, branches: [], undone: [] };
 }
+
+/** A host at the start of `run`. By default its wall clock stands still. */
+export function hostOf(run: Run, wallMs: () => number = () => 0): RunHost {
+  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
+}
+
+/** A wall clock that advances `stepMs` per read. */
+export function clockOf(stepMs: number): () => number {
+  let now = 0;
+  return () => (now += stepMs);
+}
+
+export const hashAt = (host: RunHost, time: number): number =>
+  decodeFrame(host.frame(time, Infinity).block).prefixHash;

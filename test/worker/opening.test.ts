@@ -1,12 +1,9 @@
-import { describe, expect, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
+import { describe, expect, test } from 'vitest';
 import { OPENING_LEADER, OPENING_SEED } from '../../src/store/run/first-run.ts';
 import type { OpeningStepId, OpeningFacts, State } from '../../src/store/state/state.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-// Generous timeout for full simulations on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
+import { simulated } from '../engine/runs.ts';
 
 const SOUTH = ['nariman-point', 'worli'];
 const BEATS: OpeningStepId[] = [
@@ -110,7 +107,7 @@ describe('the guided intro on its fixed seed', () => {
     });
 
     const gate = harness.state().playhead;
-    for (let i = 0; i < 100; i++) harness.frame();
+    harness.frames(100);
     expect(harness.state().playhead).toBe(gate);
     actions.proceed();
     screen += harness.until(asks('pay'));
@@ -212,8 +209,7 @@ describe('the guided intro on its fixed seed', () => {
       const harness = openAppHarness(options);
       expect(playThrough(harness)).toEqual(BEATS);
       const { run, playhead } = harness.state();
-      const simulation = createSimulation(run);
-      simulation.runUntil(playhead);
+      const simulation = simulated(run, playhead);
       expect(harness.app.frame()?.prefixHash).toBe(simulation.prefixHash());
       return { run, playhead, hash: simulation.traceHash() };
     });
@@ -225,8 +221,7 @@ describe('the guided intro on its fixed seed', () => {
     harness.until(asks('cut'));
     const { run, playhead } = harness.state();
     for (const mode of ['cp', 'ap', 'tunable'] as const) {
-      const simulation = createSimulation({ ...run, mode });
-      simulation.runUntil(playhead);
+      const simulation = simulated({ ...run, mode }, playhead);
       expect(simulation.measures().verdict).toBe('ok');
       expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
       expect(simulation.history.at(-1)?.seen?.data).toBe(500);
@@ -244,7 +239,7 @@ describe('user input during the guided intro', () => {
     for (const fibres of [['harbour'], ['western-line', 'airoli']]) {
       harness.app.actions.dismissNotice();
       harness.app.actions.cut(fibres);
-      for (let i = 0; i < 30; i++) harness.frame();
+      harness.frames(30);
       expect(harness.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
       expect(harness.state().slice.cuts).toEqual({});
     }
@@ -269,14 +264,12 @@ describe('user input during the guided intro', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
-    for (let i = 0; i < 3000; i++) harness.frame();
+    harness.frames(3000);
     expect(harness.state()).toMatchObject({ openingStep: 'cut', nudge: true });
     harness.app.actions.proceed();
     harness.frame();
     expect(harness.state().nudge).toBe(false);
-    const leaveAlone = (): void => {
-      for (let i = 0; i < 3000; i++) harness.frame();
-    };
+    const leaveAlone = (): void => harness.frames(3000);
     playThrough(harness, asks('repair'));
     leaveAlone();
     expect(harness.state()).toMatchObject({ asked: 'repair', nudge: true });
@@ -291,10 +284,8 @@ describe('user input during the guided intro', () => {
 
   test('in presenter view nothing advances automatically', () => {
     const harness = openAppHarness();
-    const { app, state, until, frame } = harness;
-    const leaveAlone = (): void => {
-      for (let i = 0; i < 1000; i++) frame();
-    };
+    const { app, state, until } = harness;
+    const leaveAlone = (): void => harness.frames(1000);
     app.store.setState({ led: true });
     until(asks('next'));
     leaveAlone();
@@ -320,7 +311,7 @@ describe('user input during the guided intro', () => {
     const shown = () => {
       until(({ asked }) => asked !== null);
       // Lets pending frames arrive; the guided intro does not advance meanwhile.
-      for (let i = 0; i < 40; i++) harness.frame();
+      harness.frames(40);
       const { openingStep, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
       return { openingStep, asked, mode, playhead, cuts, signs: signs(harness) };
@@ -346,9 +337,7 @@ describe('user input during the guided intro', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     const { undo, proceed } = harness.app.actions;
-    const settle = (): void => {
-      for (let i = 0; i < 30; i++) harness.frame();
-    };
+    const settle = (): void => harness.frames(30);
     proceed();
     harness.until(atStep('verdict'));
     undo();
@@ -371,7 +360,7 @@ describe('user input during the guided intro', () => {
     expect(harness.state().slice.operations.length).toBe(2);
     harness.app.actions.proceed();
     harness.app.actions.play(false);
-    for (let i = 0; i < 600; i++) harness.frame();
+    harness.frames(600);
     expect(harness.state().openingStep).toBe('parted');
     harness.app.actions.skipOpening();
     harness.until((state) => state.openingStep === null && state.slice.operations.length === 0);

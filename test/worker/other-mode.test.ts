@@ -1,19 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
-import { encodeLink } from '../../src/share/link.ts';
 import type { LinkContent } from '../../src/share/link.ts';
 import { withFocus, focusOptions } from '../../src/store/run/focus.ts';
 import { currentMode } from '../../src/store/run/main-service.ts';
 import { switched } from '../../src/store/run/tuning.ts';
 import type { Metrics, State } from '../../src/store/state/state.ts';
 import { measureMetrics, metricsOf } from '../../src/worker/shared/metrics.ts';
-import { ms, runOf } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
+import { ms, runOf, simulated, ISLAND } from '../engine/runs.ts';
+import { openAppHarness, isShown, fragmentOf } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 const AT = ms(5000);
-const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const LAPTOP = { hardwareConcurrency: 2 };
 const R = { path: 'services.main.read', value: 1 };
 
@@ -26,28 +24,18 @@ const withClients = (size: number, more: Partial<Run> = {}): Run =>
   });
 const RUN = withClients(12, { interventions: [{ kind: 'cut', at: ms(3000), fibres: ISLAND }] });
 
-const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
-  replaying === null && !rewinding && slice.time === playhead;
-
-function fragmentOf(link: Partial<LinkContent>): string {
-  const encoded = encodeLink({ run: RUN, playhead: AT, ...link });
-  if (!encoded.ok) throw new Error(encoded.problem.kind);
-  return encoded.value;
-}
-
 function open(link: Partial<LinkContent> = {}, options: AppHarnessOptions = {}): AppHarness {
-  const harness = openAppHarness({ fragment: fragmentOf(link), device: LAPTOP, ...options });
+  const harness = openAppHarness({
+    fragment: fragmentOf({ run: RUN, playhead: AT, ...link }),
+    device: LAPTOP,
+    ...options,
+  });
   harness.until((state) => isShown(state) && state.playhead === (link.playhead ?? AT));
   return harness;
 }
 
-function rest({ frame }: AppHarness, frames = 40): void {
-  for (let i = 0; i < frames; i++) frame();
-}
-
 function metricsAlone(run: Run, time: number, shown?: Scenario['shown']): Metrics {
-  const simulation = createSimulation(run);
-  simulation.runUntil(time);
+  const simulation = simulated(run, time);
   return measureMetrics(simulation, withFocus(simulation.scenario, shown));
 }
 
@@ -113,7 +101,7 @@ describe('the chart line of the other mode', () => {
 
   test('appears in free play but not during the guided intro', () => {
     const harness = openAppHarness({ device: LAPTOP });
-    rest(harness);
+    harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
     expect(harness.workersOpened()).toBe(1);
     harness.app.actions.skipOpening();
@@ -132,14 +120,14 @@ describe('the chart line of the other mode', () => {
     ['a new start', ({ app }) => app.actions.startAgain(), 'ap'],
   ])('updates after %s and never shows the previous run', (_, change, mode) => {
     const harness = open({}, { besideFrames: 2 });
-    rest(harness);
+    harness.frames(40);
     change(harness);
     expectToFollow(harness, mode);
   });
 
   test('stays visible through an intervention, a switch to Tunable and a change of R', () => {
     const harness = open();
-    rest(harness);
+    harness.frames(40);
     const { actions, store } = harness.app;
     for (const change of [
       actions.repairAll,
@@ -175,7 +163,7 @@ describe('the chart line of the other mode', () => {
 
   test('recovers silently when its worker dies', () => {
     const harness = open();
-    rest(harness);
+    harness.frames(40);
     harness.breakLine();
     harness.app.actions.look(ms(4000));
     expectToFollow(harness, 'ap');
@@ -201,7 +189,7 @@ describe('the chart line of the other mode', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
-    rest(single);
+    single.frames(40);
     expect(single.state().otherMode).toBeNull();
   });
 
@@ -216,20 +204,20 @@ describe('the chart line of the other mode', () => {
     ['on the page of paytm', ({ app }) => app.actions.openStage('paytm')],
   ])('is not drawn %s', (_, enter) => {
     const harness = open();
-    rest(harness);
+    harness.frames(40);
     enter(harness);
     expect(harness.state().otherMode).toBeNull();
-    rest(harness);
+    harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
   });
 
   test('can be switched off, so that its worker is not started', () => {
     const harness = open();
-    rest(harness);
+    harness.frames(40);
     harness.app.actions.setShowOtherMode(false);
     expect(harness.state().otherMode).toBeNull();
     const again = open({}, { saved: harness.saved });
-    rest(again);
+    again.frames(40);
     expect(again.state()).toMatchObject({ showOtherMode: false, otherMode: null });
     expect(again.workersOpened()).toBe(1);
     again.app.actions.setShowOtherMode(true);
@@ -267,7 +255,7 @@ describe('a replayed run', () => {
   }
 
   test('updates the charts five times a second after opening a link or changing mode or settings', () => {
-    const harness = openAppHarness({ fragment: fragmentOf({ playhead: FAR }), ...SLOW });
+    const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');
     expect(harness.state()).toMatchObject({ mode: 'tunable', rewinding: false });
@@ -301,7 +289,7 @@ describe('a replayed run', () => {
   ])('keeps its timeline length when %s is chosen in the past, undone and redone', (_, change) => {
     const harness = open();
     harness.app.actions.look(ms(2000));
-    rest(harness);
+    harness.frames(40);
     for (const step of [
       () => change(harness),
       harness.app.actions.undo,
@@ -309,7 +297,7 @@ describe('a replayed run', () => {
     ]) {
       const { run } = harness.state();
       step();
-      rest(harness);
+      harness.frames(40);
       expect(harness.state().run).not.toEqual(run);
       expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
     }
@@ -318,12 +306,12 @@ describe('a replayed run', () => {
   test('gets its timeline length back when a restart is undone', () => {
     const harness = open();
     harness.app.actions.look(ms(2000));
-    rest(harness);
+    harness.frames(40);
     harness.app.actions.startAgain();
-    rest(harness);
+    harness.frames(40);
     expect(harness.state().frontier).toBeLessThan(ms(2000));
     harness.app.actions.undo();
-    rest(harness);
+    harness.frames(40);
     expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
+import { SECOND, simulated } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
@@ -23,8 +23,7 @@ test.each(['cut-cp', 'cut-dark'])(
   'the read results that the map shows for each replica match the actual replies in %s',
   (name) => {
     const run = runOf(name);
-    const over = createSimulation(run);
-    over.runUntil(60 * SECOND);
+    const over = simulated(run, 60 * SECOND);
     const looks = over.history.filter(isLook);
     const simulation = createSimulation(run);
     const wrong = looks.filter(({ invokedAt, replica, op, outcome, reply }) => {

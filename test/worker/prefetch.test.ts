@@ -1,19 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { MODES, createSimulation } from '../../src/engine/index.ts';
-import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import type { Mode, Simulation } from '../../src/engine/index.ts';
+import { decodeLink } from '../../src/share/link.ts';
 import { PowerBudget } from '../../src/store/compare/power-budget.ts';
 import type { Device } from '../../src/store/compare/power-budget.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { takeInspection } from '../../src/worker/run/inspection.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ms, runOf } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
+import { ms, runOf, simulated, ISLAND } from '../engine/runs.ts';
+import { openAppHarness, isShown, fragmentOf } from './app-harness.ts';
 import type { AppHarnessOptions } from './app-harness.ts';
 
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
-const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const LAPTOP: Device = { hardwareConcurrency: 2 };
 /** With this clock the run is slow enough to prefetch. */
 const LOOK_MS = 0.2;
@@ -24,15 +23,11 @@ const onBattery = (battery: { charging: boolean; level: number }): Device => ({
   getBattery: () => Promise.resolve(battery),
 });
 
-const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
-  replaying === null && !rewinding && slice.time === playhead;
-
 function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
-  const link = encodeLink({ run: RUN, playhead });
   /** The mode of each simulation created from time 0. */
   const begun: (Mode | undefined)[] = [];
   const harness = openAppHarness({
-    fragment: link.ok ? link.value : '',
+    fragment: fragmentOf({ run: RUN, playhead }),
     device: LAPTOP,
     lookMs: LOOK_MS,
     createSimulation: (run) => {
@@ -41,9 +36,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
     },
     ...options,
   });
-  const rest = (frames = 100, elapsedMs?: number): void => {
-    for (let i = 0; i < frames; i++) harness.frame(elapsedMs);
-  };
+  const rest = (frames = 100): void => harness.frames(frames);
   /** Selects a mode and returns the wall time until it is displayed. */
   const choose = (mode: Mode): number => {
     const before = harness.state().slice.traceHash;
@@ -54,17 +47,22 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-function alone(run: Run, time: number): Simulation {
-  const simulation = createSimulation(run);
-  simulation.runUntil(time);
-  return simulation;
-}
-
 /** The state without `otherMode` (the other mode's chart line), which a data-saving device does not compute. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
+/** Once the other modes are prefetched, cuts the network at an earlier time and returns to `AT`. */
+function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void {
+  rest();
+  app.actions.look(ms(3000));
+  until(isShown);
+  app.actions.cut(ISLAND);
+  until((now) => isShown(now) && now.run.interventions.length === 1);
+  app.actions.look(AT);
+  until(isShown);
+}
+
 function expectExact({ run, playhead, slice }: State): void {
-  expect(slice).toEqual(takeSlice(alone(run, playhead), run));
+  expect(slice).toEqual(takeSlice(simulated(run, playhead), run));
 }
 
 describe('a mode whose run was simulated in advance (prefetched)', () => {
@@ -143,14 +141,9 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('is never shown without the latest intervention, however late its worker replies', () => {
     // Try a range of delays, so that one falls between sending the new checkpoint and the worker's reply.
     for (let frames = 12; frames < 22; frames++) {
-      const { app, state, until, rest } = openAtRest({ besideFrames: 2 });
-      rest();
-      app.actions.look(ms(3000));
-      until(isShown);
-      app.actions.cut(ISLAND);
-      until((now) => isShown(now) && now.run.interventions.length === 1);
-      app.actions.look(AT);
-      until(isShown);
+      const harness = openAtRest({ besideFrames: 2 });
+      const { app, state, rest } = harness;
+      cutInThePast(harness);
       rest(frames);
       app.actions.setMode('ap');
       rest(60);
@@ -164,12 +157,12 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     rest();
     app.actions.setMode('ap');
     rest();
-    expect(state().feed?.lines).toEqual(alone({ ...RUN, mode: 'ap' }, AT).chronicle);
+    expect(state().feed?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
   test('clears the previous mode’s metrics as soon as it is shown', () => {
-    const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
-    const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
+    const fragment = fragmentOf({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
+    const { app, state, rest, choose } = openAtRest({ fragment });
     app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
     rest();
     expect(state().timelineResults?.readings).toBeTruthy();
@@ -203,7 +196,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     app.actions.setMode('ap');
     if (when === 'with') app.actions.openPanel('inspector');
     rest();
-    expect(state().inside).toEqual(takeInspection(alone({ ...RUN, mode: 'ap' }, AT)));
+    expect(state().inside).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
   });
 
   test.each(['before', 'with'])('shows the key that was focused %s the mode change', (when) => {
@@ -265,18 +258,13 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   test.each([0, 100])(
     'is recomputed after an intervention in its past, when chosen %i frames later',
     (frames) => {
-      const { app, state, until, rest, choose, begun } = openAtRest();
-      rest();
-      app.actions.look(ms(3000));
-      until(isShown);
-      app.actions.cut(ISLAND);
-      until((now) => isShown(now) && now.run.interventions.length === 1);
-      app.actions.look(AT);
-      until(isShown);
+      const harness = openAtRest();
+      const { state, rest, choose, begun } = harness;
+      cutInThePast(harness);
       rest(frames);
       choose('ap');
       expectExact(state());
-      expect(state().slice.traceHash).not.toBe(alone({ ...RUN, mode: 'ap' }, AT).traceHash());
+      expect(state().slice.traceHash).not.toBe(simulated({ ...RUN, mode: 'ap' }, AT).traceHash());
       expect(begun).toEqual(MODES);
     },
   );

@@ -7,7 +7,7 @@ import { takePicture } from '../../src/worker/run/picture.ts';
 import { RunHost, STRIDE } from '../../src/worker/run/run-host.ts';
 import { StepReader, stepsOf } from '../../src/worker/run/steps.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
-import { pay } from '../engine/runs.ts';
+import { pay, simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
 const sorted = (times: readonly number[]): readonly number[] => times.toSorted((a, b) => a - b);
@@ -73,8 +73,7 @@ test('a search finds a distant event without simulating long between yields', ()
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
-  const straight = createSimulation(run);
-  straight.runUntil(at);
+  const straight = simulated(run, at);
   const lines = straight.chronicle.filter(({ last }) => last === at);
   expect(lines.map(({ happening }) => happening.kind)).toContain('crashed');
   expect(found).toEqual({

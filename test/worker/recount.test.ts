@@ -1,15 +1,12 @@
 /** Recomputes every metric of `mumbai` with 200 clients from its definition, using only the history. */
-import { expect, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
+import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { answeredRows, sinceCut } from '../../src/ui/text/counts.ts';
 import { en } from '../../src/i18n/en.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, runOf, SECOND } from '../engine/runs.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { ISLAND, runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const CUT_AT = 3 * SECOND;
 const SETTINGS = [{ path: 'crowd.size', value: 200 }];
@@ -31,8 +28,7 @@ function crowded(mode: Mode) {
       })),
     ],
   });
-  const simulation = createSimulation(run);
-  simulation.runUntil(6 * SECOND);
+  const simulation = simulated(run, 6 * SECOND);
   return { run, simulation };
 }
 

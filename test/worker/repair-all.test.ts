@@ -1,15 +1,12 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
+import { expect, test } from 'vitest';
 import { openFragment } from '../../src/store/persistence/documents.ts';
 import { setIntervention } from '../../src/store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../src/store/state/state.ts';
 import { repairInterventions } from '../../src/worker/shared/repair-all.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
-
-// Generous timeout for busy machines; the number of runs bounds the work.
-vi.setConfig({ testTimeout: 60_000 });
+import { simulated } from '../engine/runs.ts';
 
 const BROKEN: readonly UntimedIntervention[] = [
   { kind: 'cut', fibres: ['harbour', 'airoli'] },
@@ -34,13 +31,12 @@ function freePlay(): AppHarness {
 /** Waits until the run has `count` interventions and the summary and frame reflect them. */
 function settle(harness: AppHarness, count: number): void {
   harness.until(({ run }) => run.interventions.length === count);
-  for (let i = 0; i < 40; i++) harness.frame();
+  harness.frames(40);
 }
 
 function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   const { run, playhead } = harness.state();
-  const simulation = createSimulation(run);
-  simulation.runUntil(playhead);
+  const simulation = simulated(run, playhead);
   return repairInterventions(simulation);
 }
 
@@ -61,8 +57,7 @@ test('“Repair all” fixes all faults as a single undoable step', () => {
       expect(harness.state().notice).toMatchObject({ key: 'mended', action: 'undo' });
       const { run, playhead, slice } = harness.state();
       expect(new Set(run.interventions.slice(faults.length).map(({ at }) => at)).size).toBe(1);
-      const again = createSimulation(run);
-      again.runUntil(playhead);
+      const again = simulated(run, playhead);
       expect(again.traceHash()).toBe(slice.traceHash);
 
       actions.undo();
@@ -89,7 +84,7 @@ test('“Repair all” covers a fault injected just before it', () => {
   actions.repairAll();
   harness.until(({ run }) => run.interventions.length === 6);
   expect(pendingRepairs(harness)).toEqual([]);
-  for (let i = 0; i < 40; i++) harness.frame();
+  harness.frames(40);
   expect(harness.state().run.interventions).toHaveLength(6);
   expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
 });
@@ -133,9 +128,7 @@ test('a link copied right after an intervention, undo or redo never has the prev
       const { run, playhead, prefixHash } = opened.link;
       if (prefixHash !== null) {
         linksWithHash++;
-        const again = createSimulation(run);
-        again.runUntil(playhead);
-        expect(again.prefixHash()).toBe(prefixHash);
+        expect(simulated(run, playhead).prefixHash()).toBe(prefixHash);
       }
       harness.frame();
     }

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   composeSimulation,
   createSimulation,
@@ -11,30 +11,23 @@ import { decodeFrame } from '../../src/worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
+import {
+  OPENING_INTERVENTIONS,
+  runWith,
+  checkpointAt,
+  hostOf,
+  clockOf,
+  hashAt,
+} from './opening-run.ts';
 
-// Generous timeout for full simulations on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
-
-function hostOf(run: Run, wallMs: () => number = () => 0): RunHost {
-  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
-}
-
-/** A wall clock that advances 0.7 ms per read, so time budgets expire mid-work. */
-function nervousClock(): () => number {
-  let now = 0;
-  return () => (now += 0.7);
-}
-
-function hashAt(host: RunHost, time: number): number {
-  return decodeFrame(host.frame(time, Infinity).block).prefixHash;
-}
+/** A wall clock that advances this much per read makes time budgets expire mid-work. */
+const NERVOUS_MS = 0.7;
 
 describe('stepping a run frame by frame', () => {
   for (const mode of ['cp', 'ap'] as const) {
     for (const hertz of [30, 60, 144]) {
       test(`gives the same hash as an uninterrupted run: ${mode} at ${hertz} Hz`, () => {
-        const host = hostOf(runWith(mode), nervousClock());
+        const host = hostOf(runWith(mode), clockOf(NERVOUS_MS));
         for (let time = 0; time < 4_000_000; time += 1e6 / hertz) {
           host.work(8);
           host.frame(time, 8);
@@ -58,7 +51,7 @@ describe('stepping a run frame by frame', () => {
           maxLength: 8,
         }),
         (looks) => {
-          const host = hostOf(runWith('ap'), nervousClock());
+          const host = hostOf(runWith('ap'), clockOf(NERVOUS_MS));
           for (const [time, budget] of looks) {
             host.work(budget);
             host.frame(time, budget);
@@ -116,7 +109,7 @@ test('the host simulates at most 5 s ahead of the playhead', () => {
 });
 
 test('a frame beyond the simulated time returns the latest available frame', () => {
-  const host = hostOf(runWith('cp'), nervousClock());
+  const host = hostOf(runWith('cp'), clockOf(NERVOUS_MS));
   const { time } = decodeFrame(host.frame(60_000_000, 8).block);
   expect(time).toBeGreaterThan(0);
   expect(time).toBeLessThan(60_000_000);
@@ -135,7 +128,7 @@ test('seeking back reproduces a bit-identical frame', () => {
 
 test('resuming from any keyframe reproduces the same hash', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
-  const host = hostOf(run, nervousClock());
+  const host = hostOf(run, clockOf(NERVOUS_MS));
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
     while (host.work(50)) continue;
     host.frame(time, Infinity);
@@ -182,8 +175,7 @@ describe('an intervention', () => {
       ['invoke', 1_000_001],
       ['cut', 1_200_001],
     ]);
-    const truth = simulated(checkpoint.run, 2_000_000);
-    expect(hashAt(host, 2_000_000)).toBe(truth.prefixHash());
+    expect(hashAt(host, 2_000_000)).toBe(simulated(checkpoint.run, 2_000_000).prefixHash());
   });
 
   test('without effect is refused and not recorded', () => {
@@ -233,8 +225,9 @@ describe('undo', () => {
       const { checkpoint, refusal } = host.undo(3_600_000);
       expect(refusal).toBeNull();
       expect(checkpoint.run.interventions).toEqual(OPENING_INTERVENTIONS.slice(0, left));
-      const truth = simulated(runWith('ap', OPENING_INTERVENTIONS.slice(0, left)), 3_600_000);
-      expect(hashAt(host, 3_600_000)).toBe(truth.prefixHash());
+      expect(hashAt(host, 3_600_000)).toBe(
+        simulated(runWith('ap', OPENING_INTERVENTIONS.slice(0, left)), 3_600_000).prefixHash(),
+      );
     }
     expect(host.undo(3_600_000).refusal).toEqual({ kind: 'changes-nothing' });
     for (const _ of OPENING_INTERVENTIONS) host.redo(3_600_000);
@@ -400,7 +393,7 @@ test('a host given a checkpoint with different interventions reaches the same ha
   fc.assert(
     fc.property(kept, kept, moment, moment, (before, after, from, to) => {
       const run = { ...runWith('ap'), interventions: after };
-      const host = hostOf({ ...run, interventions: before }, nervousClock());
+      const host = hostOf({ ...run, interventions: before }, clockOf(NERVOUS_MS));
       host.frame(from, Infinity);
       expect(host.plays(run)).toBe(true);
       expect(host.plays({ ...run, seed: run.seed + 1 })).toBe(false);

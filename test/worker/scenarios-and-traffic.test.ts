@@ -1,17 +1,9 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../src/share/link.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
 import { en } from '../../src/i18n/en.ts';
-import { openAppHarness } from './app-harness.ts';
+import { freshPlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
-
-function freePlay(): AppHarness {
-  const harness = openAppHarness({ reducedMotion: true });
-  onTestFinished(() => harness.app.stop());
-  harness.app.actions.skipOpening();
-  for (let i = 0; i < 20; i++) harness.frame();
-  return harness;
-}
 
 const india = (harness: AppHarness): void => {
   harness.app.actions.openStage('india');
@@ -20,7 +12,7 @@ const india = (harness: AppHarness): void => {
 
 describe('opening another scenario', () => {
   it('starts it playing with its own clients', () => {
-    const harness = freePlay();
+    const harness = freshPlay();
     india(harness);
     const { state, app, until } = harness;
     expect(state()).toMatchObject({ playing: true, panel: null, openingStep: null });
@@ -36,7 +28,7 @@ describe('opening another scenario', () => {
   });
 
   it('then cutting Mumbai–Delhi reports the detour and its added latency', () => {
-    const harness = freePlay();
+    const harness = freshPlay();
     india(harness);
     const { state, app, until } = harness;
     app.actions.cut(['mumbai-delhi']);
@@ -57,7 +49,7 @@ describe('opening another scenario', () => {
 
 describe('adding background traffic', () => {
   it('replays the same interventions and stores the traffic level in the link', () => {
-    const { app, state, until } = freePlay();
+    const { app, state, until } = freshPlay();
     app.actions.pay('asha', 400);
     until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');
     const paid = state().slice.operations.find(({ byHand }) => byHand)!;
@@ -83,7 +75,7 @@ describe('adding background traffic', () => {
   });
 
   it('keeps queues bounded under overload', () => {
-    const { app, state, until } = freePlay();
+    const { app, state, until } = freshPlay();
     app.actions.refit('crowd.size', 200);
     app.actions.refit('services.main.serviceMicros', 1000);
     until(({ slice }) => slice.operations.some(({ why }) => why === 'overload'));

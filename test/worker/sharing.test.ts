@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { SECOND } from '../engine/runs.ts';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
-import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
+import { SECOND, runOf, ISLAND, pay } from '../engine/runs.ts';
+import { LINK_DEFAULTS } from '../../src/share/link.ts';
 import type { LinkContent } from '../../src/share/link.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
 function cutOff(): AppHarness {
   const harness = openAppHarness();
@@ -19,53 +15,24 @@ function cutOff(): AppHarness {
   actions.cut(ISLAND);
   harness.until((state) => state.slice.cutSince !== null && state.playhead > 8 * SECOND);
   actions.play(false);
-  settle(harness);
+  harness.frames(30);
   return harness;
-}
-
-const settle = (harness: AppHarness): void => {
-  for (let i = 0; i < 30; i++) harness.frame();
-};
-
-function linkOf(
-  harness: AppHarness,
-  ...choice: Parameters<AppHarness['app']['actions']['link']>
-): LinkContent {
-  const decoded = decodeLink(harness.app.actions.link(...choice).fragment);
-  if (!decoded.ok) throw new Error(decoded.problem.kind);
-  return decoded.value;
 }
 
 function opened(
   link: Partial<LinkContent> & Pick<LinkContent, 'run' | 'playhead'>,
   options: Omit<AppHarnessOptions, 'fragment'> = {},
 ): AppHarness {
-  const made = encodeLink(link);
-  if (!made.ok) throw new Error(`${made.problem.kind} at ${made.problem.field}`);
-  return openAppHarness({ ...options, fragment: made.value });
+  return openAppHarness({ ...options, fragment: fragmentOf(link) });
 }
 
-const paid: Run = {
-  scenario: 'mumbai',
-  mode: 'ap',
-  settings: [],
-  seed: 7,
-  interventions: [
-    {
-      kind: 'invoke',
-      at: 1_200_001,
-      client: 'asha',
-      act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
-    },
-  ],
-  engineRevision: ENGINE_REVISION,
-};
+const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] });
 
 describe('a shared link', () => {
   test('encodes its start time, and a hash only if it starts at the current time', () => {
     const harness = cutOff();
     const { playhead, slice } = harness.state();
-    expect(linkOf(harness, {})).toMatchObject({ playhead, prefixHash: slice.prefixHash });
+    expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
     expect(linkOf(harness, { start: 'earlier' })).toMatchObject({
       playhead: playhead - 3 * SECOND,
       prefixHash: null,
@@ -77,7 +44,7 @@ describe('a shared link', () => {
     const harness = cutOff();
     const { run, playhead, slice } = harness.state();
     const here = { ...LINK_DEFAULTS, run, playhead, prefixHash: slice.prefixHash };
-    expect(linkOf(harness, {})).toEqual(here);
+    expect(linkOf(harness)).toEqual(here);
     expect(
       linkOf(harness, { title: '  Two sides ', playing: true, lock: 'play', language: true }),
     ).toEqual({ ...here, title: 'Two sides', playing: true, lock: 'play', language: 'en' });
@@ -90,7 +57,7 @@ describe('a shared link', () => {
     actions.setMode('ap');
     harness.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = harness.state().branches;
-    expect(linkOf(harness, {}).branches).toEqual([expect.objectContaining({ run: left!.run })]);
+    expect(linkOf(harness).branches).toEqual([expect.objectContaining({ run: left!.run })]);
     expect(linkOf(harness, { branches: false }).branches).toEqual([]);
   });
 });
@@ -121,11 +88,10 @@ describe('opening a shared link', () => {
   test('marks the run as shared, but not when Back returns to the user’s own run', () => {
     const harness = openAppHarness();
     harness.app.actions.skipOpening();
-    settle(harness);
+    harness.frames(30);
     harness.app.save();
     const own = harness.address.fragment;
-    const made = encodeLink(link);
-    harness.app.actions.openLink(made.ok ? made.value : '');
+    harness.app.actions.openLink(fragmentOf(link));
     expect(harness.state().sent).toMatchObject({ seed: paid.seed });
     harness.app.actions.openLink(own);
     expect(harness.state().sent).toBeNull();
@@ -134,7 +100,7 @@ describe('opening a shared link', () => {
   test('offers to play the run from its start, but not again after a reload', () => {
     const harness = opened(link);
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
-    settle(harness);
+    harness.frames(30);
     expect(harness.state()).toMatchObject({ playing: false, sent: { seed: paid.seed } });
     harness.app.actions.playSent(true);
     expect(harness.state()).toMatchObject({ playing: true, sent: null });
@@ -149,7 +115,7 @@ describe('opening a shared link', () => {
   test('shows its title and pauses at its time', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, title: 'Look at Worli' });
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
-    settle(harness);
+    harness.frames(30);
     expect(harness.state()).toMatchObject({
       title: 'Look at Worli',
       lock: 'none',
@@ -161,7 +127,7 @@ describe('opening a shared link', () => {
   test('autoplays after seeking and shows no hash warning when paused later', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
-    settle(sender);
+    sender.frames(30);
     const link = linkOf(sender, { playing: true });
     expect(link.prefixHash).not.toBeNull();
     const harness = opened(link);
@@ -169,7 +135,7 @@ describe('opening a shared link', () => {
     expect(harness.state().slice.time).toBe(2 * SECOND);
     harness.until((state) => state.playhead > 2 * SECOND);
     harness.app.actions.play(false);
-    settle(harness);
+    harness.frames(30);
     expect(harness.state().notice).toBeNull();
   });
 
@@ -180,13 +146,13 @@ describe('opening a shared link', () => {
     const [left] = sender.state().branches;
     sender.app.actions.requestTimeline({ kind: 'name', branch: left!.id, name: 'If it refused' });
     sender.until((state) => !state.rewinding && state.slice.time === state.playhead);
-    settle(sender);
+    sender.frames(30);
     const { fragment, leftOut } = sender.app.actions.link({});
     expect(leftOut).toBe(0);
 
     const harness = openAppHarness({ fragment });
     harness.until((state) => state.replaying === null && state.branches.length === 1);
-    settle(harness);
+    harness.frames(30);
     expect(harness.state().branches).toEqual([{ ...left, id: 1, name: 'If it refused' }]);
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
     harness.app.actions.requestTimeline({ kind: 'open', branch: 1 });
@@ -208,13 +174,13 @@ describe('opening a shared link', () => {
       { run: { ...run, mode: 'tunable' }, parked: [] },
     ]);
     sender.until((state) => state.comparedRuns.length === 2);
-    settle(sender);
+    sender.frames(30);
     const { fragment } = actions.link({});
     const { playhead, comparedRuns } = sender.state();
 
     const harness = openAppHarness({ fragment });
     harness.until((state) => state.replaying === null && state.comparedRuns.length === 2);
-    settle(harness);
+    harness.frames(30);
     expect(harness.state()).toMatchObject({ run, playhead, comparedRuns });
     expect(harness.state().slice.prefixHash).toBe(sender.state().slice.prefixHash);
     expect(harness.state().notice).toBeNull();
@@ -250,7 +216,7 @@ describe('opening a shared link', () => {
     for (const attempt of attempts) {
       actions.dismissNotice();
       attempt();
-      settle(harness);
+      harness.frames(30);
       expect(harness.state().notice?.key).toBe('locked');
       expect(harness.state().run).toBe(run);
     }
@@ -274,22 +240,22 @@ describe('opening a shared link', () => {
     });
     const { actions } = harness.app;
     harness.until((state) => state.slice.time === 2 * SECOND && state.comparedRuns.length === 1);
-    settle(harness);
+    harness.frames(30);
     const [comparedRun] = harness.app.comparedApps();
     comparedRun!.actions.setMode('tunable');
-    settle(harness);
+    harness.frames(30);
     expect(harness.state()).toMatchObject({ notice: null, comparedRuns: [{ mode: 'tunable' }] });
     const { comparedRuns } = harness.state();
     for (const { actions: own } of [harness.app, comparedRun!]) {
       actions.dismissNotice();
       own.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
-      settle(harness);
+      harness.frames(30);
       expect(harness.state()).toMatchObject({ notice: { key: 'locked' }, run: { mode: 'ap' } });
       expect(harness.state().comparedRuns).toBe(comparedRuns);
     }
     actions.unlock();
     comparedRun!.actions.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
-    settle(harness);
+    harness.frames(30);
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
@@ -308,7 +274,7 @@ describe('opening a shared link', () => {
       expect(harness.state().replaying).not.toBeNull();
       change(harness.app.actions);
       harness.until(({ replaying, slice, playhead }) => !replaying && slice.time === playhead);
-      settle(harness);
+      harness.frames(30);
       expect(harness.state().notice).toBeNull();
     }
   });
@@ -329,20 +295,19 @@ test('a link restores the service and key that its sender was viewing', () => {
   const run = { scenario: 'merging', settings: [], seed: 7, interventions: [], engineRevision: 1 };
   const seats = { service: 'seats', key: 'seats' };
   const sender = opened({ run, playhead: SECOND });
-  settle(sender);
-  expect(linkOf(sender, {}).shown).toBeNull();
+  sender.frames(30);
+  expect(linkOf(sender).shown).toBeNull();
   sender.app.actions.lookAt(seats);
-  settle(sender);
-  const link = linkOf(sender, {});
+  sender.frames(30);
+  const link = linkOf(sender);
   expect(link.shown).toEqual(seats);
   const reader = opened(link);
   reader.until(({ slice }) => slice.time === SECOND);
-  settle(reader);
+  reader.frames(30);
   expect(reader.state().scenario.shown).toEqual(seats);
   expect(reader.state().slice.phones.map(({ client }) => client)).toContain('imran');
-  const made = encodeLink({ run, playhead: 2 * SECOND });
-  if (made.ok) reader.app.actions.openLink(made.value);
+  reader.app.actions.openLink(fragmentOf({ run, playhead: 2 * SECOND }));
   reader.until(({ slice }) => slice.time === 2 * SECOND);
-  settle(reader);
+  reader.frames(30);
   expect(reader.state().slice.phones.map(({ client }) => client)).toContain('sunita');
 });

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createSimulation, MARK } from '../../src/engine/index.ts';
 import type {
   FoundViolation,
@@ -17,9 +17,6 @@ import type { SliceDelta } from '../../src/worker/shared/slice-delta.ts';
 import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
-
-// Generous timeout for busy machines; the number of runs bounds the work.
-vi.setConfig({ testTimeout: 120_000 });
 
 function record(id: number, finishedAt: number): OperationRecord {
   return {

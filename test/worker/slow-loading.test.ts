@@ -1,11 +1,8 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import * as workshop from '../../src/store/app/lazy-features.ts';
 import type { LazyFeatures } from '../../src/store/app/lazy-features.ts';
 import { ISLAND } from '../engine/runs.ts';
-import { openAppHarness } from './app-harness.ts';
-import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { openAppHarness, freePlay } from './app-harness.ts';
 
 /** Lazy features that finish loading only when the test calls `come`. */
 function delayedFeatures() {
@@ -27,17 +24,6 @@ function delayedFeatures() {
   };
 }
 
-const frames = (harness: AppHarness, count: number): void => {
-  for (let i = 0; i < count; i++) harness.frame();
-};
-
-function freePlay(options: AppHarnessOptions = {}): AppHarness {
-  const harness = openAppHarness(options);
-  harness.app.actions.skipOpening();
-  harness.until((state) => state.playhead > 1_100_000);
-  return harness;
-}
-
 const SAVED_STATE = JSON.stringify({ openingSeen: true, fragment: '', playhead: 5 });
 
 test('a saved run is not overwritten while lazy features are still loading', () => {
@@ -46,7 +32,7 @@ test('a saved run is not overwritten while lazy features are still loading', () 
     ['cap-local-run', 'the run as text'],
   ]);
   const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
-  frames(harness, 300);
+  harness.frames(300);
   harness.app.stop();
   expect(saved.get('cap-local-run')).toBe('the run as text');
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
@@ -69,7 +55,7 @@ test('starting the guided intro cancels a mode change that is waiting for lazy-l
   harness.app.actions.setMode('ap');
   harness.app.actions.startOpening();
   await slow.come();
-  frames(harness, 60);
+  harness.frames(60);
   expect(harness.state()).toMatchObject({ openingStep: 'hello', mode: 'cp' });
 });
 
@@ -77,12 +63,12 @@ test('a saved run that loads late does not replace what the user started meanwhi
   const slow = delayedFeatures();
   const saved = new Map([['cap-local', SAVED_STATE]]);
   const harness = openAppHarness({ saved, workshop: slow.late });
-  frames(harness, 5);
+  harness.frames(5);
   expect(harness.state().replaying).toBe('blank');
   harness.app.actions.startOpening();
-  frames(harness, 20);
+  harness.frames(20);
   await slow.come();
-  frames(harness, 20);
+  harness.frames(20);
   expect(harness.state()).toMatchObject({ openingStep: 'hello', replaying: null });
 });
 
@@ -90,7 +76,7 @@ test('an intervention before any run has loaded is ignored safely', () => {
   const saved = new Map([['cap-local', SAVED_STATE]]);
   const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
-  frames(harness, 1_100);
+  harness.frames(1_100);
   expect(harness.state().trouble).toBeNull();
   expect(harness.workersOpened()).toBeLessThanOrEqual(1);
 });
@@ -112,12 +98,12 @@ test('undo and redo are queued behind unconfirmed actions', () => {
   harness.until((state) => state.run.interventions.length === 1);
   harness.app.actions.undo();
   harness.app.actions.redo();
-  frames(harness, 30);
+  harness.frames(30);
   expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
   harness.app.actions.redo();
   harness.app.actions.cut(['airoli']);
   harness.app.actions.undo();
-  frames(harness, 30);
+  harness.frames(30);
   expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
 });
 
@@ -128,11 +114,11 @@ test('an intervention superseded by a seed change is neither recorded nor undoab
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.app.actions.anotherSeed();
   harness.until((state) => state.replaying === null && state.canUndo);
-  frames(harness, 60);
+  harness.frames(60);
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
   for (const kind of ['seed', 'cut']) {
     harness.app.actions.undo();
-    frames(harness, 60);
+    harness.frames(60);
     expect(harness.state().notice).toMatchObject({ key: 'undone', parameters: { kind } });
   }
 });

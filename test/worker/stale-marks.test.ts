@@ -3,13 +3,10 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, pay, runOf, SECOND } from '../engine/runs.ts';
+import { ISLAND, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 
 /** The stale replicas at this time, and how many seconds each client's value has been stale. */
-function behind(
-  mode: Mode,
-  seconds: number,
-): [places: string[], phones: [string, number | null][]] {
+function behind(mode: Mode, seconds: number) {
   const run = runOf({
     mode,
     interventions: [
@@ -19,53 +16,27 @@ function behind(
       { kind: 'heal', at: 8 * SECOND, fibres: ISLAND },
     ],
   });
-  const simulation = createSimulation(run);
-  simulation.runUntil(seconds * SECOND);
+  const simulation = simulated(run, seconds * SECOND);
   const { replicas } = takePicture(simulation);
   const { phones } = takeSlice(simulation, run);
-  return [
-    simulation.scenario.hosts.map(({ id }) => id).filter((_, i) => replicas[i]?.stale),
-    phones.map(({ client, outOfDateBy }) => [
-      client,
-      outOfDateBy === null ? null : Math.round(outOfDateBy / SECOND),
-    ]),
-  ];
+  const ages = phones.map(({ client, outOfDateBy: by }) => [
+    client,
+    by === null ? null : Math.round(by / SECOND),
+  ]);
+  const places = simulation.scenario.hosts.map(({ id }) => id).filter((_, i) => replicas[i]?.stale);
+  return [places, Object.fromEntries(ages)];
 }
 
 test('under AP, each side of a partition is stale for lack of the other side’s payment', () => {
-  expect(behind('ap', 3.9)).toEqual([
-    ['bkc', 'andheri', 'vashi'],
-    [
-      ['asha', null],
-      ['ravi', 1],
-    ],
-  ]);
+  expect(behind('ap', 3.9)).toEqual([['bkc', 'andheri', 'vashi'], { asha: null, ravi: 1 }]);
   const all = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
-  expect(behind('ap', 7)).toEqual([
-    all,
-    [
-      ['asha', 3],
-      ['ravi', 3],
-    ],
-  ]);
+  expect(behind('ap', 7)).toEqual([all, { asha: 3, ravi: 3 }]);
   // Last write wins discarded Asha's payment, so only the balance that she saw is stale.
-  expect(behind('ap', 20)).toEqual([
-    [],
-    [
-      ['asha', 16],
-      ['ravi', null],
-    ],
-  ]);
+  expect(behind('ap', 20)).toEqual([[], { asha: 16, ravi: null }]);
 });
 
 test('under CP, only the minority side is stale', () => {
-  expect(behind('cp', 7)).toEqual([
-    ['nariman-point', 'worli'],
-    [
-      ['asha', 3],
-      ['ravi', null],
-    ],
-  ]);
+  expect(behind('cp', 7)).toEqual([['nariman-point', 'worli'], { asha: 3, ravi: null }]);
 });
 
 test('live replicas stay marked stale if only crashed replicas hold an acknowledged payment', () => {

@@ -1,17 +1,13 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
 import { ms } from '../engine/runs.ts';
 import { LARGE } from './large.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
-function freePlay(saved: Map<string, string>): AppHarness {
-  const harness = openAppHarness({ saved });
-  harness.app.actions.skipOpening();
-  harness.until((state) => state.playhead > ms(1100));
+function openTab(saved: Map<string, string>): AppHarness {
+  const harness = freePlay({ saved });
   harness.app.actions.play(false);
   return harness;
 }
@@ -20,7 +16,7 @@ function rest(harness: AppHarness): void {
   harness.until(({ replaying }) => replaying === null);
   harness.app.actions.play(false);
   harness.until(({ slice, playhead, replaying }) => replaying === null && slice.time === playhead);
-  for (let i = 0; i < 20; i++) harness.frame();
+  harness.frames(20);
 }
 
 function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
@@ -33,7 +29,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 describe('two tabs', () => {
   test('each restore their own run after a reload, even one too large for a link', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [freePlay(saved), freePlay(saved)];
+    const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
     second.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'second' }));
     for (const harness of [first, second]) rest(harness);
@@ -49,7 +45,7 @@ describe('two tabs', () => {
 
   test('merge the preferences changed in either tab', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [freePlay(saved), freePlay(saved)];
+    const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.setTheme('dark');
     second.app.actions.setLanguage('hi');
     first.app.save();
@@ -63,15 +59,15 @@ describe('two tabs', () => {
 
   test('keep the active tab’s run for the next visit when an idle tab closes last', () => {
     const saved = new Map<string, string>();
-    const idle = freePlay(saved);
+    const idle = openTab(saved);
     rest(idle);
     idle.app.save();
-    const busy = freePlay(saved);
+    const busy = openTab(saved);
     busy.app.actions.cut(['harbour']);
     rest(busy);
     const { run, playhead } = busy.state();
     busy.app.stop();
-    for (let i = 0; i < 500; i++) idle.frame();
+    idle.frames(500);
     idle.app.stop();
     const next = openAppHarness({ saved });
     rest(next);
@@ -80,7 +76,7 @@ describe('two tabs', () => {
 
   test('keep one tab’s draft when the other tab runs its own', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [freePlay(saved), freePlay(saved)];
+    const [first, second] = [openTab(saved), openTab(saved)];
     const [one, other] = [editorOf(first.app), editorOf(second.app)];
     one.edit(null, (draft) => ({ ...draft, name: 'one' }));
     other.edit(null, (draft) => ({ ...draft, name: 'other' }));
@@ -92,7 +88,7 @@ describe('two tabs', () => {
 
 test('if a run does not fit in storage, the next visit does not restore an older one instead', () => {
   const saved = new Map<string, string>();
-  const harness = freePlay(saved);
+  const harness = openTab(saved);
   harness.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'older' }));
   rest(harness);
   harness.app.save();

@@ -1,18 +1,14 @@
-import { expect, test, vi } from 'vitest';
-import { createSimulation, mumbai } from '../../src/engine/index.ts';
+import { expect, test } from 'vitest';
+import { mumbai } from '../../src/engine/index.ts';
 import { runDifference, branchTree, modeOfRun } from '../../src/store/run/branch-tree.ts';
 import type { State } from '../../src/store/state/state.ts';
-import { ISLAND } from '../engine/runs.ts';
+import { ISLAND, simulated } from '../engine/runs.ts';
 import { runWith } from './opening-run.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const branchesOf = ({ run, frontier, branches }: State) => branchTree(run, frontier, branches);
-const settle = (harness: AppHarness): void => {
-  for (let i = 0; i < 40; i++) harness.frame();
-};
+const settle = (harness: AppHarness): void => harness.frames(40);
 
 function partitionedRun(): AppHarness {
   const harness = openAppHarness();
@@ -118,9 +114,7 @@ test('an intervention in the past creates a branch, and the original can be name
   expect(branchesOf(opened).map(({ name }) => name)).toContain('Both paid');
   expect(branchesOf(opened)[0]).toMatchObject({ onScreen: true, name: 'Both paid', number: 1 });
   expect(branchesOf(opened).length).toBe(2);
-  const straight = createSimulation(opened.run);
-  straight.runUntil(opened.playhead);
-  expect(opened.slice.prefixHash).toBe(straight.prefixHash());
+  expect(opened.slice.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
 });
 
 test('a branch keeps its name and number when another branch forks from it', () => {
@@ -430,12 +424,12 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   actions.openStage('mumbai-island-cut');
   actions.play(false);
   harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
-  for (let i = 0; i < 1500; i++) harness.frame();
+  harness.frames(1500);
   actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
-  for (let i = 0; i < 3; i++) harness.frame();
+  harness.frames(3);
   expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
   interrupt(harness);
-  for (let i = 0; i < 1500; i++) harness.frame();
+  harness.frames(1500);
   expectInterrupted(harness.state());
   expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
 });

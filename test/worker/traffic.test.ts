@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { describe, expect, it, vi } from 'vitest';
-import { LIMITS, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { describe, expect, it } from 'vitest';
+import { LIMITS, resolveScenario } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { IDLE_PAUSE_MS } from '../../src/store/app/idle-pause.ts';
 import { openFragment } from '../../src/store/app/lazy-features.ts';
@@ -9,8 +9,7 @@ import { trafficChanges } from '../../src/store/run/traffic.ts';
 import { tuned } from '../../src/store/run/tuning.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
+import { simulated } from '../engine/runs.ts';
 
 const LIGHT = [{ path: 'crowd.size', value: 12 }];
 
@@ -112,8 +111,7 @@ describe('the background clients’ wallets', () => {
       if (!resolved.ok) throw new Error('the run does not resolve');
       // Demand is steady, so a sample of about 2,000 payments gives its rate.
       const sampled = level === 'light' ? 130_000_000 : 8_000_000;
-      const simulation = createSimulation(run);
-      simulation.runUntil(resolved.value.crowd!.start + sampled);
+      const simulation = simulated(run, resolved.value.crowd!.start + sampled);
       const spent = new Map<string, number>();
       for (const { op } of simulation.history) {
         if (op.f !== 'update' || op.change.kind !== 'pay') continue;

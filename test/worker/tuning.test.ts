@@ -1,21 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LIMITS } from '../../src/engine/validation/limits.ts';
-import { openAppHarness } from './app-harness.ts';
-import type { AppHarness } from './app-harness.ts';
+import { openAppHarness, freshPlay } from './app-harness.ts';
 
 const WRITE = 'services.main.write';
 
-function freePlay(): AppHarness {
-  const harness = openAppHarness({ reducedMotion: true });
-  onTestFinished(() => harness.app.stop());
-  harness.app.actions.skipOpening();
-  for (let i = 0; i < 20; i++) harness.frame();
-  return harness;
-}
-
 describe('a change of quorum settings', () => {
   it('keeps a payment that is still on its way to the worker', () => {
-    const { app, until, state } = freePlay();
+    const { app, until, state } = freshPlay();
     app.actions.pay('asha', 400);
     app.actions.tune([{ path: WRITE, value: 4 }], 'tunable');
     app.actions.tune([{ path: WRITE, value: 5 }], 'tunable');
@@ -26,10 +17,10 @@ describe('a change of quorum settings', () => {
   });
 
   it('keeps the playhead and saves the previous run as a branch', () => {
-    const { app, state, frame } = freePlay();
+    const { app, state, frames } = freshPlay();
     app.actions.play(false);
     // The store's playhead updates only a few times a second, so wait for it.
-    for (let i = 0; i < 20; i++) frame();
+    frames(20);
     const before = state();
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');
     expect(state().playhead).toBe(before.playhead);
@@ -37,7 +28,7 @@ describe('a change of quorum settings', () => {
   });
 
   it('is refused with a notice if it is invalid or exceeds the link’s settings limit', () => {
-    const { app, state } = freePlay();
+    const { app, state } = freshPlay();
     const { run } = state();
     const tooMany = Array.from({ length: LIMITS.settings + 1 }, (_, i) => ({
       path: `services.main.initial.key-${i}`,

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { ENGINE_REVISION, builtIn, createSimulation } from '../../src/engine/index.ts';
-import type { Run, Scenario, ServiceSettings } from '../../src/engine/index.ts';
+import { builtIn } from '../../src/engine/index.ts';
+import type { Scenario, ServiceSettings } from '../../src/engine/index.ts';
 import { levelsOf } from '../../src/worker/shared/groups.ts';
-import { RunHost } from '../../src/worker/run/run-host.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { runOf } from '../engine/runs.ts';
-import { checkpointAt } from './opening-run.ts';
+import { runOf, simulated } from '../engine/runs.ts';
+import { hostOf } from './opening-run.ts';
 
 const mumbai = builtIn('mumbai')!;
 const scenario: Scenario = {
@@ -23,15 +22,11 @@ const scenario: Scenario = {
 
 test('a client of a second wallet service is shown with its operations', () => {
   const pay = { kind: 'change', key: 'nest', change: { kind: 'pay', amount: 200 } } as const;
-  const run: Run = {
+  const run = runOf({
     scenario,
-    settings: [],
-    seed: 7,
     interventions: [{ kind: 'invoke', at: 1_500_000, client: 'zoya', act: pay }],
-    engineRevision: ENGINE_REVISION,
-  };
-  const simulation = createSimulation(run);
-  simulation.runUntil(3_000_000);
+  });
+  const simulation = simulated(run, 3_000_000);
   const { phones, operations } = takeSlice(simulation, run);
   expect(phones.map(({ client }) => client)).toEqual(['asha', 'ravi', 'zoya']);
   expect(phones.at(-1)).toMatchObject({ key: 'nest', balance: 700 });
@@ -53,7 +48,7 @@ describe('with the focus on the second service', () => {
     );
     const run = runOf({ scenario: { ...withSavings({ hosts, mode: 'ap' }), clients } });
     let wallMs = 0;
-    const host = new RunHost(checkpointAt(run), { createSimulation, wallMs: () => wallMs });
+    const host = hostOf(run, () => wallMs);
     const inspected = () => {
       wallMs += 1000;
       const { replicas = [] } = host.frame(0, Infinity).inside ?? {};

@@ -19,7 +19,7 @@ import { isLinearizablePlain } from '../../../test/property/plain-search.ts';
 import type { PlainModel } from '../../../test/property/plain-search.ts';
 import { recordedFrom } from '../../../test/property/random-histories.ts';
 import { holdOurs } from './queue.ts';
-import { BENCH_GOALS, interleaved, measuredRow, sum } from './rows.ts';
+import { BENCH_GOALS, interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const ROUNDS = 3;
@@ -108,6 +108,7 @@ export function offlineCost(root: string): BenchRow {
   const ours = times.map(([ms]) => ms!);
   const plain = times.map(([, ms]) => ms!);
 
+  const sum = (values: readonly number[]): number => values.reduce((total, ms) => total + ms, 0);
   const worst = Math.max(...ours) / Math.max(...plain);
   return measuredRow(
     'P11',

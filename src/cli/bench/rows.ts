@@ -120,8 +120,6 @@ export function notMeasured(name: RowName, reason: string): BenchRow {
   return { value: null, unit, budget, moonshot, met: false, reason };
 }
 
-export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-
 export const tenths = (value: number): number => Math.round(value * 10) / 10;
 
 export function median(values: readonly number[]): number {
