@@ -107,15 +107,8 @@ export class InterventionController {
 
   readonly intervene = (intervention: UntimedIntervention): void => {
     if (this.parts.director.playing) return;
-    // Interventions made while the worker is busy are queued below, so none is lost.
-    if (this.parts.session.over) {
-      this.parts.session.sayFinished();
-      return;
-    }
-    if (this.parts.replays.mustQueue) {
-      this.parts.replays.later(() => this.intervene(intervention));
-      return;
-    }
+
+    if (!this.mayActNow(() => this.intervene(intervention))) return;
     // Clear the old notice, whose Undo would now target this intervention, and the shared-link banner.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
@@ -161,17 +154,19 @@ export class InterventionController {
       this.parts.director.event({ kind: 'repair' });
       return;
     }
-    if (this.parts.session.over) {
-      this.parts.session.sayFinished();
-      return;
-    }
-    if (this.parts.replays.mustQueue) {
-      this.parts.replays.later(() => this.repairAll());
-      return;
-    }
+    if (!this.mayActNow(this.repairAll)) return;
     this.patch({ notice: null });
     if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
   };
+
+  /** False if the run is over, or if the worker is busy. `retry` is then queued, so that no intervention is lost. */
+  private mayActNow(retry: () => void): boolean {
+    const { session, replays } = this.parts;
+    if (session.over) session.sayFinished();
+    else if (replays.mustQueue) replays.later(retry);
+    else return true;
+    return false;
+  }
 
   private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
     const { slice, playhead, frontier } = this.state;

@@ -8,6 +8,7 @@ import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import { mainService } from '../../worker/shared/groups.ts';
+import { checkpointOf } from '../../worker/shared/messages.ts';
 import type {
   InterventionResult,
   UntimedIntervention,
@@ -113,7 +114,7 @@ export class ComparisonRun implements App {
     });
     this.view.client.lookAt(here.scenario.shown ?? null);
     this.view.lead(null, true);
-    this.view.client.load(this.checkpointOf(run));
+    this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
       // A panel's data arrives with frames, so request the current frame again to fill the newly opened panel.
@@ -158,7 +159,7 @@ export class ComparisonRun implements App {
       this.measured = NOTHING_MEASURED;
       this.view.lead(null, true);
       this.failed = false;
-      this.view.client.load(this.checkpointOf(run));
+      this.view.client.load(checkpointOf(run, this.ports.playhead()));
       this.store.setState({ ...this.initialState(run), parked });
     }
   }
@@ -199,7 +200,7 @@ export class ComparisonRun implements App {
     // acknowledged. If so, reload the run.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
-      this.view.client.load(this.checkpointOf(this.run));
+      this.view.client.load(checkpointOf(this.run, this.ports.playhead()));
     this.ports.page.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
   }
 
@@ -242,11 +243,6 @@ export class ComparisonRun implements App {
   }
 
   readonly stop = (): void => this.view.client.close();
-
-  private checkpointOf(run: Run) {
-    const playhead = this.ports.playhead();
-    return { run, playhead, frontier: playhead, branches: [], undone: [] };
-  }
 
   private invalidate(): void {
     this.shownAt = -1;

@@ -130,20 +130,12 @@ export class ComparisonRuns {
     otherwise: () => void,
   ): void {
     const compared = this.compared[index];
-    if (!compared) {
-      otherwise();
-      return;
-    }
-    if (compared.failed) {
-      this.ask(index + 1, intervention, otherwise);
-      return;
-    }
+    if (!compared) return otherwise();
+    const askNext = (): void => this.ask(index + 1, intervention, otherwise);
+    if (compared.failed) return askNext();
     const before = compared.run.interventions;
     compared.intervene(intervention, (checkpoint) => {
-      if (!checkpoint) {
-        this.ask(index + 1, intervention, otherwise);
-        return;
-      }
+      if (!checkpoint) return askNext();
       const { run } = this.ports.page.store.getState();
       const { playhead } = checkpoint;
       this.publishRuns();

@@ -3,6 +3,7 @@ import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
+import { checkpointOf } from '../../worker/shared/messages.ts';
 import type { RunFailure } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
@@ -80,7 +81,7 @@ export class PrefetchedRun {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
     const isHosted = this.hosts(run);
-    const checkpoint = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
+    const checkpoint = checkpointOf(run, 0);
     this.target = run;
     this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
     this.sinceCaughtUpMs = Infinity;

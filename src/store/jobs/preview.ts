@@ -11,6 +11,7 @@ import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
+import { checkpointOf } from '../../worker/shared/messages.ts';
 
 export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
   Pick<Frame, 'time' | 'replicas'>;
@@ -64,7 +65,7 @@ export function preview(
     onRunFailed: end,
     onTrouble: end,
   });
-  client.load({ run, playhead: time, frontier: time, branches: [], undone: [] });
+  client.load(checkpointOf(run, time));
   timer = setInterval(() => {
     client.watch(EVERY_MS);
     client.ask(time, true);

@@ -8,7 +8,7 @@ import type { Micros, Problem, Run } from '../../engine/index.ts';
 import { decoded } from '../../scenario-io/decode.ts';
 import { textWarnings } from '../../scenario-io/text-warnings.ts';
 import { scenarioWarnings, duplicateFieldWarnings } from '../../scenario-io/warnings.ts';
-import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
+import { BYTES_MAX, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
 import type { RunFile } from '../../scenario-io/run-file.ts';
 import { LINK_DEFAULTS, decodeLink } from '../../share/link.ts';
 import type { LinkContent, LinkProblem } from '../../share/link.ts';
@@ -16,6 +16,7 @@ import { CURTAIN } from '../run/first-run.ts';
 import { RUN_END } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
 import { readShortFragment } from './short-address.ts';
+import { TOO_LONG } from '../../scenario-io/json.ts';
 
 export interface OpenFailure {
   readonly ok: false;

@@ -7,11 +7,12 @@ import type {
   TaskPool,
   TaskQuestion,
 } from '../../engine/internal.ts';
-import { closeWorker } from '../base/lifeline.ts';
 import type { FromExaminer, ToExaminer } from './examine.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
 import type { WatchQuestion } from './watch.ts';
 import { Worker } from '../base/trusted.ts';
+import { connect } from '../base/connect.ts';
+import type { OpenConnection } from '../base/connect.ts';
 
 /**
  * Starts a batch worker on one request and returns a function that closes it. `hear` receives its messages; `died`
@@ -24,30 +25,18 @@ export type OpenTrial = (
 ) => () => void;
 
 /** Starts a batch worker for lessons. It accepts many requests and answers them in order. */
-export type OpenExaminer = (
-  hear: (message: FromExaminer) => void,
-  died: () => void,
-) => { readonly ask: (question: ToExaminer) => void; readonly close: () => void };
+export type OpenExaminer = OpenConnection<ToExaminer, FromExaminer>;
 
 /** The worker's URL is relative to this file, so the app works under any base path. */
-function open(hear: (message: never) => void, died: () => void) {
+function open(hear: (message: never) => void, died: (detail: string) => void) {
   const worker = new Worker(new URL('./batch.worker.ts', import.meta.url), { type: 'module' });
-  worker.addEventListener('message', (event) => hear(event.data as never));
-  worker.addEventListener('error', died);
-  return {
-    ask: (question: ToTrial | ToExaminer | TaskQuestion | WatchQuestion) =>
-      worker.postMessage(question, []),
-    close: () => closeWorker(worker),
-  };
+  return connect<ToTrial | ToExaminer | TaskQuestion | WatchQuestion>(worker, hear, died);
 }
 
 export const openExaminer: OpenExaminer = open;
 
 /** Starts a batch worker that follows a run, and answers each question with its incident report. */
-export const openWatcher: (
-  hear: (incident: Incident) => void,
-  died: () => void,
-) => { readonly ask: (question: WatchQuestion) => void; readonly close: () => void } = open;
+export const openWatcher: OpenConnection<WatchQuestion, Incident> = open;
 
 export const openTrial: OpenTrial = (question, hear, died) => {
   const { ask, close } = open(hear, died);

@@ -1,6 +1,6 @@
-import { closeWorker } from '../base/lifeline.ts';
 import { Worker } from '../base/trusted.ts';
 import type { FromWorker, ToWorker } from '../shared/messages.ts';
+import { connect } from '../base/connect.ts';
 
 export interface WorkerChannel {
   readonly post: (message: ToWorker, transfer: ArrayBuffer[]) => void;
@@ -17,10 +17,6 @@ export const openWorker: OpenChannel = (onMessage, died) => {
   const worker = new Worker(new URL('../run/engine.worker.ts', import.meta.url), {
     type: 'module',
   });
-  worker.addEventListener('message', (event: MessageEvent<FromWorker>) => onMessage(event.data));
-  worker.addEventListener('error', died);
-  return {
-    post: (message, transfer) => worker.postMessage(message, transfer),
-    close: () => closeWorker(worker),
-  };
+  const { ask, close } = connect<ToWorker>(worker, onMessage, died);
+  return { post: ask, close };
 };

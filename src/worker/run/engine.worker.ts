@@ -2,16 +2,11 @@
 import { holdLifeline } from '../base/lifeline.ts';
 import { openMailbox } from './mailbox.ts';
 import type { ToWorker } from '../shared/messages.ts';
+import { createLater } from '../base/later.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
 holdLifeline(self);
-
-// Yield with a message to self: it queues behind the page's messages and, unlike a timer, is not throttled.
-const bell = new MessageChannel();
-let ring: (() => void) | null = null;
-bell.port1.addEventListener('message', () => ring?.());
-bell.port1.start();
 
 const hear = openMailbox({
   loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
@@ -20,10 +15,7 @@ const hear = openMailbox({
   },
   wallMs: () => performance.now(),
   post: (message, transfer) => self.postMessage(message, transfer),
-  later: (work) => {
-    ring = work;
-    bell.port2.postMessage(null);
-  },
+  later: createLater(),
 });
 
 self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => hear(data));

@@ -87,8 +87,7 @@ function needsMore(message: ToWorker): boolean {
       needsFullEngine(message.checkpoint.run)
     );
   }
-  if (message.type === 'adopt') return message.interventions.some(interventionNeedsFullEngine);
-  return message.type === 'intervene' && message.interventions.some(interventionNeedsFullEngine);
+  return 'interventions' in message && message.interventions.some(interventionNeedsFullEngine);
 }
 
 /**

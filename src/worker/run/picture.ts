@@ -67,20 +67,16 @@ function positionOf(
   flight: Flight,
   now: Micros,
 ): Pick<FlightFrame, 'fibre' | 'client' | 'where' | 'heading'> | null {
-  const leg = legAt(flight.route, flight.death ? flight.death.at : now);
+  const { death } = flight;
+  const leg = legAt(flight.route, death?.at ?? now);
   if (!leg) return null;
+  const done = progress(leg, death?.at ?? now);
   if (leg.fibre >= 0) {
-    const heading = leg.forward ? 1 : -1;
-    const done = progress(leg, flight.death ? flight.death.at : now);
-    const where = leg.forward ? done : 1000 - done;
-    const death = flight.death;
-    if (death && death.fibre >= 0) {
-      return { fibre: death.fibre, client: -1, where: death.where, heading };
-    }
-    return { fibre: leg.fibre, client: -1, where, heading };
+    const onLeg = { fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
+    const { fibre, where } = death && death.fibre >= 0 ? death : onLeg;
+    return { fibre, client: -1, where, heading: leg.forward ? 1 : -1 };
   }
   const leaving = flight.from < 0;
-  const done = progress(leg, flight.death ? flight.death.at : now);
   return {
     fibre: -1,
     client: -(leaving ? flight.from : flight.to) - 1,

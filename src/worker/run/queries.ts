@@ -7,7 +7,8 @@ import type { CaseGroup, Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './full-engine.ts';
-import type { RunQueryResult, RunQuery, RunCheckpoint } from '../shared/messages.ts';
+import { checkpointOf } from '../shared/messages.ts';
+import type { RunQueryResult, RunQuery } from '../shared/messages.ts';
 import { OtherRunCache } from './other-runs.ts';
 import { shownKey } from './picture.ts';
 import { RunHost, STRIDE } from './run-host.ts';
@@ -187,13 +188,7 @@ export class QueryRunner {
 
   private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
     if (this.other?.branch !== branch) {
-      const checkpoint: RunCheckpoint = {
-        run,
-        playhead: time,
-        frontier: time,
-        branches: [],
-        undone: [],
-      };
+      const checkpoint = checkpointOf(run, time);
       // Use the full engine: the branch may need more of it than the displayed run does.
       this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
     }

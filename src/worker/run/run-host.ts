@@ -206,7 +206,7 @@ export class RunHost {
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
     const at = now + 1;
-    if (requested.some(interventionNeedsFullEngine)) this.useFullEngine();
+    this.useEngineFor(requested);
     this.show(now);
     const changed = this.shown.clone();
     const made: Intervention[] = [];
@@ -262,7 +262,7 @@ export class RunHost {
   /** Replaces the run's interventions, reusing the simulation up to the first difference. */
   adopt(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
-    if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
+    this.useEngineFor(interventions);
     const same = Math.min(now, sameUntil(this.run.interventions, interventions));
     this.fork(now, same);
     this.run = { ...this.run, interventions: [...interventions] };
@@ -306,8 +306,8 @@ export class RunHost {
   }
 
   /** Resimulates with the full engine if the run began on the Raft-only one. The results are identical. */
-  private useFullEngine(): void {
-    if (this.shown.whole) return;
+  private useEngineFor(interventions: readonly UntimedIntervention[]): void {
+    if (this.shown.whole || !interventions.some(interventionNeedsFullEngine)) return;
     const { now } = this.shown;
     this.shown = this.ports.createSimulation({ ...this.run, interventions: [] });
     this.keyframes = new Keyframes(this.shown);
@@ -327,7 +327,7 @@ export class RunHost {
     shownUntil: Micros = 0,
   ): InterventionResult {
     const now = Math.floor(time);
-    if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
+    this.useEngineFor(interventions);
     this.run = { ...this.run, interventions };
     this.keyframes.dropAfter(same);
     this.goOn(this.keyframes.before(Math.min(same, now)).clone(), now);

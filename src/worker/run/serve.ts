@@ -9,7 +9,6 @@ import type {
   RunQueryResult,
   FromWorker,
   RunId,
-  RunCheckpoint,
   ToWorker,
 } from '../shared/messages.ts';
 import { measureMetrics } from '../shared/metrics.ts';
@@ -35,8 +34,10 @@ const FRAME_MS = 8;
 /** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
 const PROGRESS_MS = 125;
 
-/** Per-run state of what was last sent to the page, so that only deltas are sent. */
-interface Senders {
+/** A run's host, and what was last sent of it to the page, so that only deltas are sent. */
+interface HostedRun {
+  readonly host: RunHost;
+  isResting: boolean;
   readonly slices: SliceSender;
   readonly feed: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
@@ -45,31 +46,30 @@ interface Senders {
   progressMs?: number | undefined;
 }
 
-function progressOf(host: RunHost, senders: Senders, nowMs: number): { metrics?: Metrics } {
-  senders.progressMs ??= nowMs;
-  if (nowMs - senders.progressMs < PROGRESS_MS) return {};
-  senders.progressMs = nowMs;
-  return { metrics: measureMetrics(host.ahead, host.focusedScenario) };
+function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
+  hosted.progressMs ??= nowMs;
+  if (nowMs - hosted.progressMs < PROGRESS_MS) return {};
+  hosted.progressMs = nowMs;
+  return { metrics: measureMetrics(hosted.host.ahead, hosted.host.focusedScenario) };
 }
 
 function answerFrame(
   { post, wallMs }: ServePorts,
-  host: RunHost,
-  senders: Senders | undefined,
+  hosted: HostedRun,
   { runId, time, sought, spare }: ToWorker & { type: 'frame' },
 ): void {
+  const { host } = hosted;
   const reached = sought ? host.approach(time, FRAME_MS) : time;
   const { cost } = host;
   if (reached < time) {
-    const progress = senders && progressOf(host, senders, wallMs());
-    post({ type: 'reached', runId, time: reached, cost, ...progress }, []);
+    post({ type: 'reached', runId, time: reached, cost, ...progressOf(hosted, wallMs()) }, []);
     return;
   }
-  if (senders) senders.progressMs = undefined;
+  hosted.progressMs = undefined;
   const frame = host.frame(time, FRAME_MS, spare ?? undefined);
   const transfer = frame.block.buffer instanceof ArrayBuffer ? [frame.block.buffer] : [];
-  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.checkpoint.run)) ?? null;
-  const feed = (frame.feed && senders?.feed.pack(frame.feed)) ?? null;
+  const slice = frame.slice && hosted.slices.pack(frame.slice, host.checkpoint.run);
+  const feed = frame.feed && hosted.feed.pack(frame.feed);
   post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
 }
 
@@ -84,60 +84,31 @@ function applyChange(host: RunHost, request: ChangeRequest): InterventionResult 
 
 function startQuery(
   ports: ServePorts,
-  host: RunHost,
-  senders: Senders | undefined,
+  hosted: HostedRun,
   { runId, study }: ToWorker & { type: 'study' },
   keepWorking: () => void,
 ): void {
   ports.studies((Kind) => {
     const tell = (found: RunQueryResult): void => ports.post({ type: 'found', runId, found }, []);
-    if (Kind && senders) {
-      senders.scholar ??= new Kind(host, ports, tell);
-      senders.scholar.begin(study);
-      keepWorking();
-    } else tell({ kind: 'failed', of: study.kind, detail: '' });
+    if (!Kind) return tell({ kind: 'failed', of: study.kind, detail: '' });
+    hosted.scholar ??= new Kind(hosted.host, ports, tell);
+    hosted.scholar.begin(study);
+    keepWorking();
   });
 }
 
-function hostOf(checkpoint: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
-  if (!known?.plays(checkpoint.run)) return new RunHost(checkpoint, ports);
-  known.take(checkpoint);
-  return known;
-}
-
-function updateSubscriptions(
-  host: RunHost,
-  senders: Senders | undefined,
-  message: ToWorker & { type: 'look-at' | 'inspect' | 'watch' },
-): void {
-  if (message.type === 'look-at') host.lookAt(message.shown);
-  else if (message.type === 'inspect') host.inspect(message.open);
-  else {
-    host.watch(message.open);
-    senders?.feed.forget();
-  }
-}
-
-function postFailure({ post }: ServePorts, runId: RunId, error: unknown): void {
-  const detail = error instanceof Error ? error.message : String(error);
-  post({ type: 'trouble', runId, why: 'broke', detail }, []);
-}
-
 export function serve(ports: ServePorts): (message: ToWorker) => void {
-  const hosts = new Map<RunId, RunHost>();
-  const senders = new Map<RunId, Senders>();
-  const resting = new Set<RunId>();
+  const runs = new Map<RunId, HostedRun>();
   let scheduled = false;
-
-  const drop = (runId: RunId): void => [hosts, senders, resting].forEach((of) => of.delete(runId));
 
   /** Runs `work`. If it throws, drops only that run, posts one error message and returns null. */
   const attempt = <T>(runId: RunId, work: () => T): T | null => {
     try {
       return work();
     } catch (error) {
-      drop(runId);
-      postFailure(ports, runId, error);
+      runs.delete(runId);
+      const detail = error instanceof Error ? error.message : String(error);
+      ports.post({ type: 'trouble', runId, why: 'broke', detail }, []);
       return null;
     }
   };
@@ -148,39 +119,41 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     ports.later(() => {
       scheduled = false;
       let more = false;
-      const budget = SLICE_MS / Math.max(1, hosts.size - resting.size);
-      for (const [runId, host] of hosts) {
-        if (!resting.has(runId) && attempt(runId, () => host.work(budget)) === true) more = true;
-        if (senders.get(runId)?.scholar?.work(budget)) more = true;
+      const working = [...runs.values()].filter(({ isResting }) => !isResting);
+      const budget = SLICE_MS / Math.max(1, working.length);
+      for (const [runId, { host, isResting }] of runs) {
+        if (!isResting && attempt(runId, () => host.work(budget)) === true) more = true;
+        if (runs.get(runId)?.scholar?.work(budget)) more = true;
       }
       if (more) keepWorking();
     });
   };
 
   const present = (runId: RunId, host: RunHost, slices = new SliceSender()): void => {
-    hosts.set(runId, host);
-    resting.delete(runId);
-    senders.set(runId, { slices, feed: new FeedSender() });
+    runs.set(runId, { host, isResting: false, slices, feed: new FeedSender() });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
   const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
-    const [known, previousSenders] = [hosts.get(from), senders.get(from)];
-    drop(from);
-    present(runId, hostOf(checkpoint, known, ports), previousSenders?.slices);
+    const known = runs.get(from);
+    runs.delete(from);
+    const reused = known?.host.plays(checkpoint.run) ? known.host : undefined;
+    reused?.take(checkpoint);
+    present(runId, reused ?? new RunHost(checkpoint, ports), known?.slices);
   };
 
-  const answer = (host: RunHost, message: ToWorker): void => {
-    const { runId } = message;
+  const answer = (hosted: HostedRun, message: ToWorker): void => {
+    const [{ host }, { runId }] = [hosted, message];
     switch (message.type) {
       case 'frame':
-        answerFrame(ports, host, senders.get(runId), message);
-        return;
+        return answerFrame(ports, hosted, message);
       case 'watch':
+        hosted.feed.forget();
+        return host.watch(message.open);
       case 'look-at':
+        return host.lookAt(message.shown);
       case 'inspect':
-        updateSubscriptions(host, senders.get(runId), message);
-        return;
+        return host.inspect(message.open);
       case 'intervene':
       case 'adopt':
       case 'undo':
@@ -194,10 +167,9 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
         host.branches = message.branches;
         return;
       case 'study':
-        startQuery(ports, host, senders.get(runId), message, keepWorking);
-        return;
+        return startQuery(ports, hosted, message, keepWorking);
       case 'rest':
-        resting.add(runId);
+        hosted.isResting = true;
         return;
       case 'resume':
         host.resendAll();
@@ -211,11 +183,11 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   return (message) => {
     const { runId } = message;
     attempt(runId, () => {
-      if (message.type === 'drop') drop(runId);
+      if (message.type === 'drop') runs.delete(runId);
       else if (message.type === 'load') load(message);
-      const host = hosts.get(runId);
-      if (host) answer(host, message);
+      const hosted = runs.get(runId);
+      if (hosted) answer(hosted, message);
     });
-    if (hosts.size > 0) keepWorking();
+    if (runs.size > 0) keepWorking();
   };
 }

@@ -74,25 +74,14 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     if (!made) return false;
     // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
-    if (made.op.f === 'write') {
-      return (
-        wanted !== undefined &&
-        wanted.finishedIndex >= 0 &&
-        wanted.finishedIndex < made.invokedIndex
-      );
-    }
-    if (!made.seen) return openUpdateMayDescend(made, wanted);
+    if (made.op.f === 'write') return followed(made, wanted);
+    // For an unanswered update, the history does not say which version it saw. Assume that it saw everything
+    // acknowledged before it began, rather than guess that it is stale.
+    if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }
   return ancestor === INITIAL;
 }
 
-/**
- * For an unanswered update, the history does not say which version it saw. Assume that it saw everything
- * acknowledged before it began, rather than guess that it is stale.
- */
-function openUpdateMayDescend(made: OperationRecord, wanted: OperationRecord | undefined): boolean {
-  return (
-    wanted !== undefined && wanted.finishedIndex >= 0 && wanted.finishedIndex < made.invokedIndex
-  );
-}
+const followed = (later: OperationRecord, earlier: OperationRecord | undefined): boolean =>
+  earlier !== undefined && earlier.finishedIndex >= 0 && earlier.finishedIndex < later.invokedIndex;

@@ -60,23 +60,14 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-const BARE = {
+/** What each data type holds if its key has no unit. The others hold rupees. */
+const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
-  wallet: 'rupees',
   set: 'list',
   shares: 'count',
   text: 'text',
-  account: 'rupees',
-  payments: 'rupees',
-  saga: 'rupees',
-  'two-phase': 'rupees',
-  ledger: 'rupees',
-  terminal: 'rupees',
-  orders: 'rupees',
-  clearing: 'rupees',
-  flow: 'rupees',
-} as const;
+};
 
 const AUDITS: Readonly<Record<string, Focus['audit']>> = {
   payments: 'moneyCreated',
@@ -100,7 +91,7 @@ function groupOf({ keys }: Pick<ServiceSettings, 'keys'>, key: Key): KeySettings
 
 export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
   const group = groupOf(settings, key);
-  return group ? (group.unit ?? BARE[group.kind]) : 'rupees';
+  return group?.unit ?? BARE[group?.kind ?? ''] ?? 'rupees';
 }
 
 const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;

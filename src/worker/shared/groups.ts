@@ -45,29 +45,17 @@ function regionsOf(scenario: Scenario, service: ServiceSettings): ReadonlyMap<st
   return new Map([...machines].map(([region, here]) => [region, Math.min(each, here)]));
 }
 
-const majority = (of: number): number => Math.floor(of / 2) + 1;
+const FIXED_SIZES: Partial<Record<ConsistencyLevelName, number>> = {
+  ONE: 1,
+  LOCAL_ONE: 1,
+  TWO: 2,
+  THREE: 3,
+};
 
 /** Returns how many of `of` replicas a consistency level requires. For regional levels, `of` is one region's count. */
 function levelSize(level: ConsistencyLevelName | number, of: number): number {
-  switch (level) {
-    case 'QUORUM':
-    case 'LOCAL_QUORUM':
-    case 'EACH_QUORUM':
-    case 'SERIAL':
-    case 'LOCAL_SERIAL':
-      return majority(of);
-    case 'ONE':
-    case 'LOCAL_ONE':
-      return 1;
-    case 'TWO':
-      return 2;
-    case 'THREE':
-      return 3;
-    case 'ALL':
-      return of;
-    default:
-      return level;
-  }
+  if (typeof level === 'number') return level;
+  return level === 'ALL' ? of : (FIXED_SIZES[level] ?? Math.floor(of / 2) + 1);
 }
 
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
@@ -83,54 +71,26 @@ function storingHosts(scenario: Scenario): readonly string[] {
   return hosts.filter((host) => !asked.has(host));
 }
 
-interface ResolvedQuorums {
-  readonly regions: ReadonlyMap<string, number>;
-  /** The replication factor across all regions. */
-  readonly of: number;
-  readonly levels: readonly [
-    write: ConsistencyLevelName | number,
-    read: ConsistencyLevelName | number,
-  ];
-  /** True for a sloppy quorum in which other hosts can stand in for unreachable replicas. */
-  readonly standIns: boolean;
-}
-
-function resolveQuorums(scenario: Scenario, service: ServiceSettings, mode: Mode): ResolvedQuorums {
+/** `standIns` is true for a sloppy quorum in which other hosts can stand in for unreachable replicas. */
+export function levelsOf(scenario: Scenario, mode: Mode) {
+  const service = mainService(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
-  const { dynamo = {} } = service;
+  const { n = Infinity, perRegion } = service.dynamo ?? {};
   const hosts = storingHosts(scenario);
-  const regions = regionsOf(scenario, { ...service, hosts: [...hosts] });
-  const spread = [...regions.values()].reduce((sum, copies) => sum + copies, 0);
-  const of =
-    dynamo.perRegion === undefined ? Math.min(dynamo.n ?? hosts.length, hosts.length) : spread;
-  const standIns = quorum === 'sloppy' && of < hosts.length;
-  return { regions, of, levels: [write, read], standIns };
-}
+  const regions = [...regionsOf(scenario, { ...service, hosts: [...hosts] }).values()];
+  const spread = regions.reduce((sum, copies) => sum + copies, 0);
+  const replicas = perRegion === undefined ? Math.min(n, hosts.length) : spread;
 
-function quorumNeedOf(level: ConsistencyLevelName | number, resolved: ResolvedQuorums): QuorumNeed {
-  const anywhere = {
-    need: levelSize(level, resolved.of),
-    of: resolved.of,
-    where: 'anywhere',
-  } as const;
-  if ((!isLocal(level) && level !== 'EACH_QUORUM') || resolved.regions.size === 1) return anywhere;
-  // If regions differ in size, use the largest: its quorum suffices in all of them.
-  const of = Math.max(...resolved.regions.values());
-  const where = isLocal(level) ? 'own-region' : 'every-region';
-  return { need: levelSize(level, of), of, where };
-}
-
-export function levelsOf(
-  scenario: Scenario,
-  mode: Mode,
-): { readonly write: QuorumNeed; readonly read: QuorumNeed; readonly standIns: boolean } {
-  const resolved = resolveQuorums(scenario, mainService(scenario), mode);
-  const [write, read] = resolved.levels;
-  return {
-    write: quorumNeedOf(write, resolved),
-    read: quorumNeedOf(read, resolved),
-    standIns: resolved.standIns,
+  const needOf = (level: ConsistencyLevelName | number): QuorumNeed => {
+    if ((!isLocal(level) && level !== 'EACH_QUORUM') || regions.length === 1)
+      return { need: levelSize(level, replicas), of: replicas, where: 'anywhere' };
+    // If regions differ in size, use the largest: its quorum suffices in all of them.
+    const of = Math.max(...regions);
+    const where = isLocal(level) ? 'own-region' : 'every-region';
+    return { need: levelSize(level, of), of, where };
   };
+  const standIns = quorum === 'sloppy' && replicas < hosts.length;
+  return { write: needOf(write), read: needOf(read), standIns };
 }
 
 /**

@@ -34,6 +34,11 @@ export interface RunCheckpoint {
   readonly undone: readonly (readonly Intervention[])[];
 }
 
+/** A checkpoint with no branches and nothing to redo. */
+export function checkpointOf(run: Run, playhead: Micros): RunCheckpoint {
+  return { run, playhead, frontier: playhead, branches: [], undone: [] };
+}
+
 /** An intervention without its time, which comes from the frame that the user acted on. */
 export type UntimedIntervention = Intervention extends infer I
   ? I extends Intervention
@@ -41,31 +46,26 @@ export type UntimedIntervention = Intervention extends infer I
     : never
   : never;
 
-export type ToWorker =
+export type ToWorker = { readonly runId: RunId } & RunRequest;
+
+type RunRequest =
   /**
    * Starts hosting a run, replacing any with this id. Ends run `from`, if given, and reuses its simulation and
    * delta state where they match.
    */
-  | {
-      readonly type: 'load';
-      readonly runId: RunId;
-      readonly checkpoint: RunCheckpoint;
-      readonly from?: RunId | undefined;
-    }
+  | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
    * Requests the frame at `time`, or the latest simulated one before it. With `sought`, only that exact frame is
    * wanted and progress is reported until then. `spare` is a buffer returned for reuse.
    */
   | {
       readonly type: 'frame';
-      readonly runId: RunId;
       readonly time: Micros;
       readonly sought: boolean;
       readonly spare: Float64Array | null;
     }
   | {
       readonly type: 'intervene';
-      readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
       /** Interventions applied at the same time and undone together. */
@@ -74,7 +74,6 @@ export type ToWorker =
   | {
       /** `repair-all` repairs all faults active at `time`, as one undoable step. */
       readonly type: 'undo' | 'redo' | 'repair-all';
-      readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
     }
@@ -84,23 +83,22 @@ export type ToWorker =
    */
   | {
       readonly type: 'adopt';
-      readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
       readonly interventions: readonly Intervention[];
     }
   /** Says whether the event log is open. While it is, frames include its lines. */
-  | { readonly type: 'watch'; readonly runId: RunId; readonly open: boolean }
+  | { readonly type: 'watch'; readonly open: boolean }
   /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
-  | { readonly type: 'inspect'; readonly runId: RunId; readonly open: boolean }
+  | { readonly type: 'inspect'; readonly open: boolean }
   /** Sets the service and key that the map, the clients' cards and the verdict show. Does not change the run. */
-  | { readonly type: 'look-at'; readonly runId: RunId; readonly shown: Scenario['shown'] | null }
+  | { readonly type: 'look-at'; readonly shown: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
-  | { readonly type: 'branches'; readonly runId: RunId; readonly branches: readonly Branch[] }
+  | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** A query about the run beyond the current frame. A newer query of the same kind replaces it. */
-  | { readonly type: 'study'; readonly runId: RunId; readonly study: RunQuery }
+  | { readonly type: 'study'; readonly study: RunQuery }
   /** `rest` pauses simulation of the run and keeps its state, until `resume` or `drop`. */
-  | { readonly type: 'rest' | 'resume' | 'drop'; readonly runId: RunId };
+  | { readonly type: 'rest' | 'resume' | 'drop' };
 
 export type RunQuery =
   /** Counts the events between consecutive `edges`, which must be ascending. */
@@ -122,12 +120,7 @@ export type RunQuery =
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run at `time` with a branch, given by its id and run. */
-  | {
-      readonly kind: 'differ';
-      readonly branch: number;
-      readonly run: Run;
-      readonly time: Micros;
-    };
+  | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
 
 export interface TimelineCounts {
   /** The times at the column boundaries: one more than there are counts. */
@@ -212,51 +205,31 @@ export interface Cost {
   readonly until: Micros;
 }
 
-export type FromWorker =
-  | {
-      readonly type: 'loaded';
-      readonly runId: RunId;
-      readonly scenario: Scenario;
-    }
-  | {
+export type FromWorker = { readonly runId: RunId } & RunReply;
+
+type RunReply =
+  | { readonly type: 'loaded'; readonly scenario: Scenario }
+  | (Omit<FrameAnswer, 'slice' | 'feed'> & {
       readonly type: 'frame';
-      readonly runId: RunId;
-      readonly block: Float64Array;
       /** The run summary's delta, or null if nothing changed. */
       readonly slice: SliceDelta | null;
-      /** Data for the event log and the inspector. Null unless the panel is open and its data is new. */
       readonly feed: FeedDelta | null;
-      readonly inside: ServiceInspection | null;
-      /** True if the last run summary and all open panels' data are up to date for this frame. */
-      readonly settled: boolean;
-      readonly outlook: Outlook;
       readonly cost: Cost;
-    }
+    })
   /** Reports how far the run is simulated, when the sought frame is not ready yet. */
   | {
       readonly type: 'reached';
-      readonly runId: RunId;
       readonly time: Micros;
       readonly cost: Cost;
       /** The run's metrics so far, sent several times a second during a long seek. */
       readonly metrics?: Metrics;
     }
-  | {
-      readonly type: 'intervened';
-      readonly runId: RunId;
-      readonly question: number;
-      readonly result: InterventionResult;
-    }
-  | { readonly type: 'found'; readonly runId: RunId; readonly found: RunQueryResult }
+  | { readonly type: 'intervened'; readonly question: number; readonly result: InterventionResult }
+  | { readonly type: 'found'; readonly found: RunQueryResult }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
-  | { readonly type: 'fetching'; readonly runId: RunId }
+  | { readonly type: 'fetching' }
   /** The run cannot be hosted; `detail` names the field or the failure. */
-  | {
-      readonly type: 'trouble';
-      readonly runId: RunId;
-      readonly why: RunFailure;
-      readonly detail: string;
-    };
+  | { readonly type: 'trouble'; readonly why: RunFailure; readonly detail: string };
 
 /** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
 export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';

@@ -1,0 +1,11 @@
+/** Yields with a message to self: it queues behind the page's messages and, unlike a timer, is not throttled. */
+export function createLater(): (work: () => void) => void {
+  const { port1, port2 } = new MessageChannel();
+  let pending: (() => void) | null = null;
+  port1.addEventListener('message', () => pending?.());
+  port1.start();
+  return (work) => {
+    pending = work;
+    port2.postMessage(null);
+  };
+}
