@@ -2,13 +2,8 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
 import { decoded } from '../scenario-io/decode.ts';
-import {
-  BYTES_MAX,
-  TOO_LONG,
-  firstRun,
-  lineOfField,
-  readRunFile,
-} from '../scenario-io/run-file.ts';
+import { TOO_LONG } from '../scenario-io/json.ts';
+import { BYTES_MAX, firstRun, lineOfField, readRunFile } from '../scenario-io/run-file.ts';
 import type { RunFile } from '../scenario-io/run-file.ts';
 import { textWarnings } from '../scenario-io/text-warnings.ts';
 import { duplicateFieldWarnings } from '../scenario-io/warnings.ts';

@@ -18,7 +18,7 @@ import {
   OPERATIONS,
 } from './models.ts';
 import type { HistoryFormat } from './models.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
+import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { saysAbsent } from './status.ts';
 import { Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
@@ -336,7 +336,7 @@ function checked(
   const process = raw.process === undefined && f === 'txn' ? `#${at >> 1}` : raw.process;
   const wrong = (field: string, expected: string, found: unknown): never => {
     if (found === undefined) throw new RecordError('missing', line, { field });
-    throw new RecordError('wrong-type', line, { field, expected, found: inputExcerpt(found) });
+    throw wrongType(line, field, expected, found);
   };
   if (typeof process !== 'number' && typeof process !== 'string') {
     return wrong('process', 'name', process);

@@ -176,30 +176,35 @@ function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): Judged
   const { model, init, events } = history;
   const isMerging = model === 'merging';
   const operations = operationsOf(events).length;
-  const judgement = {
-    model,
-    verdict: isMerging ? 'unknown' : 'ok',
-    operations,
-    firstBad: null,
-    witness: null,
-    steps: 0,
-  } as const;
+  const judgement = unsearched(model, isMerging ? 'unknown' : 'ok', operations, null);
   return {
-    kind: 'history',
+    ...NOT_SEARCHED,
     id,
     line,
     why: isMerging ? 'merges' : null,
     init,
-    assumed: null,
     judgement,
-    isolation: null,
-    breaches: [],
     explanation: null,
     badLine: null,
-    converges: null,
     warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
   };
 }
+
+/** What a result lacks if no linearizability search was run. */
+const NOT_SEARCHED = {
+  kind: 'history',
+  assumed: null,
+  isolation: null,
+  breaches: [],
+  converges: null,
+} as const;
+
+const unsearched = (
+  model: RecordedModel | 'causal',
+  verdict: Verdict,
+  operations: number,
+  firstBad: number | null,
+) => ({ model, verdict, operations, firstBad, witness: null, steps: 0 });
 
 const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgement) => ({
   verdict,
@@ -292,25 +297,14 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
   const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
   const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
   return {
-    kind: 'history',
+    ...NOT_SEARCHED,
     id,
     line,
     why,
     init: history.init,
-    assumed: null,
-    isolation: null,
-    breaches: [],
-    judgement: {
-      model: 'causal',
-      verdict,
-      operations: operations.length,
-      firstBad: bad,
-      witness: null,
-      steps: 0,
-    },
+    judgement: unsearched('causal', verdict, operations.length, bad),
     explanation: proof && explainCausal(proof, operations),
     badLine: lineOf(lines, bad),
-    converges: null,
     warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
   };
 }

@@ -70,12 +70,14 @@ export class ChromeTrace {
 
   events(simulation: Simulation): readonly TraceEvent[] {
     const { names } = this;
+    const { now } = simulation;
+    const nameOf = namerOf(simulation, names);
     const passages = [...this.log.passages];
     return [
       ...titles(simulation, names),
       ...operations(simulation),
-      ...passages.flatMap((passage) => message(simulation, names, passage)),
-      ...arrows(simulation, names, passages),
+      ...passages.flatMap((passage) => message(now, nameOf, passage)),
+      ...arrows(now, nameOf, passages),
       ...notes(this.log.notes),
       ...bandEvents(simulation, this.bands),
     ];
@@ -156,51 +158,35 @@ function operations({ history, now }: Simulation): TraceEvent[] {
   }));
 }
 
-function endpointName(simulation: Simulation, names: TraceNames, end: Flight['from']): string {
+/** Names a message by its kind and endpoints. */
+type Namer = (flight: Flight) => string;
+
+function namerOf(simulation: Simulation, names: TraceNames): Namer {
   const { scenario, replicas } = simulation;
-  const id =
-    end < 0
-      ? (scenario.clients[-1 - end]?.id ?? String(end))
-      : hostOf(simulation, replicas[end]?.host ?? end);
-  return Object.hasOwn(names, id) ? names[id]! : id;
+  const nameOf = (end: Flight['from']): string => {
+    const id =
+      end < 0
+        ? (scenario.clients[-1 - end]?.id ?? String(end))
+        : hostOf(simulation, replicas[end]?.host ?? end);
+    return Object.hasOwn(names, id) ? names[id]! : id;
+  };
+  return ({ kind, from, to }) => `${kind}: ${nameOf(from)} to ${nameOf(to)}`;
 }
 
-function messageName(
-  simulation: Simulation,
-  names: TraceNames,
-  { kind, from, to }: Flight,
-): string {
-  return `${kind}: ${endpointName(simulation, names, from)} to ${endpointName(simulation, names, to)}`;
-}
-
-function message(
-  simulation: Simulation,
-  names: TraceNames,
-  { flight, endedAt, after }: Passage,
-): readonly TraceEvent[] {
+function message(now: Micros, nameOf: Namer, { flight, endedAt, after }: Passage): TraceEvent[] {
   const { id, sentAt, serves, fate, death } = flight;
   // Skip a message that was lost and whose retransmission is still in the future.
-  if (sentAt > simulation.now) return [];
-  const same = {
-    name: messageName(simulation, names, flight),
-    cat: 'message',
-    id,
-    pid: PROCESS.messages,
-    tid: 0,
-  };
+  if (sentAt > now) return [];
+  const same = { name: nameOf(flight), cat: 'message', id, pid: PROCESS.messages, tid: 0 };
   const args = { serves, after: after ?? undefined, fate, death: death?.why };
   return [
     { ...same, ph: 'b', ts: sentAt, args },
-    { ...same, ph: 'e', ts: Math.min(endedAt, simulation.now) },
+    { ...same, ph: 'e', ts: Math.min(endedAt, now) },
   ];
 }
 
 /** Flow arrows from send to delivery. Omits heartbeats, which would hide all other messages. */
-function arrows(
-  simulation: Simulation,
-  names: TraceNames,
-  passages: readonly Passage[],
-): TraceEvent[] {
+function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): TraceEvent[] {
   const steps = new Map<string, TraceEvent>();
   const stepAt = (end: Flight['from'], ts: Micros): Pick<TraceEvent, 'pid' | 'tid' | 'ts'> => {
     const at =
@@ -214,8 +200,8 @@ function arrows(
   };
   const drawn = passages.flatMap(({ flight, endedAt }): TraceEvent[] => {
     const { id, from, to, sentAt, fate, messageClass } = flight;
-    if (fate !== 'delivered' || messageClass === 'beat' || endedAt > simulation.now) return [];
-    const same = { name: messageName(simulation, names, flight), cat: 'arrow', id };
+    if (fate !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
+    const same = { name: nameOf(flight), cat: 'arrow', id };
     return [
       { ...same, ...stepAt(from, sentAt), ph: 's' },
       { ...same, ...stepAt(to, endedAt), ph: 'f', bp: 'e' },

@@ -78,14 +78,8 @@ export function explainHistory(
   const [first, second] = [blame, members.find((at) => at !== blame)].map((at) => operations[at!]);
   const isRefused =
     members.length === 2 && edges.length === 0 && wouldHaveMade(second!, first!.answered);
-  return explained(
-    members,
-    edges,
-    blame,
-    fine,
-    isRefused ? 'refused' : null,
-    operationDescriber(operations),
-  );
+  const flaw = isRefused ? 'refused' : null;
+  return explained(members, edges, blame, fine, flaw, operationDescriber(operations));
 }
 
 function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): boolean {
@@ -113,22 +107,18 @@ export function explainDivergence(
 }
 
 /** Explains a causal-consistency proof in which each transaction is a single operation. */
-export function explainCausal(
-  { operations: members, cycle, support, blame, kind }: ModelProof,
+export const explainCausal = (
+  proof: ModelProof,
   operations: readonly RecordedOperation[],
-): Explanation {
-  return explained(
-    members,
-    asReaderCycle(cycle, support),
-    blame,
-    [],
-    flawOf(kind),
-    operationDescriber(operations),
-  );
-}
+): Explanation => explainProof(proof, operationDescriber(operations));
 
-const flawOf = (kind: ModelProof['kind']): Explanation['flaw'] =>
-  kind === 'cycle' || kind === 'search' ? null : kind;
+function explainProof(
+  { operations, cycle, support, blame, kind }: ModelProof,
+  describe: Describer,
+) {
+  const flaw = kind === 'cycle' || kind === 'search' ? null : kind;
+  return explained(operations, asReaderCycle(cycle, support), blame, [], flaw, describe);
+}
 
 type Describer = (at: number) => ExplainedRecordOperation;
 
@@ -140,11 +130,11 @@ export const operationDescriber =
   };
 
 export function explainTransactions(
-  { operations: members, cycle, support, blame, kind }: ModelProof,
+  proof: ModelProof,
   transactions: readonly WeakModelTransaction[],
 ): Explanation {
   const writers = new Map<string, number>();
-  for (const at of members) {
+  for (const at of proof.operations) {
     const keys = transactions[at]!.accesses.filter(({ f }) => f === 'write').map(({ key }) => key);
     for (const key of new Set(keys)) writers.set(key, (writers.get(key) ?? 0) + 1);
   }
@@ -157,7 +147,7 @@ export function explainTransactions(
     const fields = { asked: steps, answered: steps, type: 'ok' as const };
     return { process: session, f: 'txn', key: null, ...fields, at: null };
   };
-  return explained(members, asReaderCycle(cycle, support), blame, [], flawOf(kind), describe);
+  return explainProof(proof, describe);
 }
 
 /**

@@ -31,7 +31,8 @@ export function initialCandidates(
   isNamed: boolean,
 ): readonly InitialCandidates[] {
   if (model === 'multi-register') return [firstTable(events)];
-  if (!OWN.has(model)) return [{ key: null, values: beginningsOf(model, events) }];
+  if (model === 'bank') return [{ key: null, values: firstBalances(events) }];
+  if (!OWN.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
   if (events.length === 0) return [{ key: null, values: [null] }];
   const origins = new Origins();
   for (const event of events) {
@@ -127,37 +128,19 @@ const OWN: ReadonlySet<RecordedModel> = new Set([
   'cas-strict',
 ]);
 
-function beginningsOf(model: RecordedModel, events: readonly RecordedEvent[]): readonly unknown[] {
-  switch (model) {
-    case 'kv-append':
-      return [''];
-    case 'counter':
-    case 'eventual-counter':
-      return [0];
-    case 'set':
-    case 'eventual-set':
-    case 'queue':
-    case 'unordered-queue':
-      return [[]];
-    // In Elle's transactions every key starts as nil.
-    case 'list-append':
-    case 'rw-register':
-      return [{}];
-    case 'bank':
-      return firstBalances(events);
-    case 'multi-register':
-    case 'register':
-    case 'update-register':
-    case 'cas-register':
-    case 'cas-jepsen':
-    case 'cas-strict':
-    case 'mutex':
-    case 'unchecked':
-    case 'merging':
-    default:
-      return [null];
-  }
-}
+/** The other models start as nil. */
+const EMPTY_STATE: Partial<Record<RecordedModel, unknown>> = {
+  'kv-append': '',
+  counter: 0,
+  'eventual-counter': 0,
+  set: [],
+  'eventual-set': [],
+  queue: [],
+  'unordered-queue': [],
+  // In Elle's transactions every key starts as nil.
+  'list-append': {},
+  'rw-register': {},
+};
 
 /**
  * Candidate initial values of a register, in order: values seen by operations invoked before any write completed,

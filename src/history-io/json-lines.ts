@@ -11,7 +11,7 @@ import { RECORD_LIMITS } from './limits.ts';
 import { LineSplitter } from './lines.ts';
 import { isModel, MODELS } from './models.ts';
 import { isPorcupine, PorcupineHistory } from './porcupine.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
+import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
 import type { Notation, ReadOptions, ReadRecord } from './record.ts';
 import { sessionsOf } from './transactions.ts';
@@ -145,8 +145,7 @@ export class JsonLines implements Notation {
     }
     if (!Array.isArray(events)) {
       if (events === undefined) throw new RecordError('not-a-history', line);
-      const parameters = { field: 'events', expected: 'list', found: inputExcerpt(events) };
-      throw new RecordError('wrong-type', line, parameters);
+      throw wrongType(line, 'events', 'list', events);
     }
     if (model !== undefined && !isModel(model)) {
       throw new RecordError('unknown-model', line, {

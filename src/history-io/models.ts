@@ -72,7 +72,7 @@ export const isModel = (name: unknown): name is RecordedModel =>
   typeof name === 'string' && Object.hasOwn(OPERATIONS, name);
 
 const isNumber = (value: unknown): boolean => typeof value === 'number';
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const FITS: Readonly<Record<ValueShape, (value: unknown) => boolean>> = {

@@ -3,21 +3,19 @@
  * Porcupine's key-value example and MIT 6.5840's labs are supported, plus common status names. Any other field or
  * status produces a warning.
  */
-import { RecordError, inputExcerpt } from './problem.ts';
+import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { httpStatusOf, isErrorText, statusOf } from './status.ts';
 import type { Status } from './status.ts';
 import type { Warnings } from './warnings.ts';
+import { isMap } from './models.ts';
 
 export type PorcupineFields = Readonly<Record<string, unknown>>;
-
-const isObject = (value: unknown): value is PorcupineFields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
 /** The object's fields, with names lower-cased and underscores removed. Returns {} for a non-object. */
 export function normalizedFields(value: unknown): PorcupineFields {
-  if (!isObject(value)) return {};
+  if (!isMap(value)) return {};
   return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
 }
 
@@ -32,7 +30,7 @@ export function warnOfOthers(
   prefix: string,
   { line, warnings }: PorcupinePlace,
 ): void {
-  for (const name of isObject(value) ? Object.keys(value) : []) {
+  for (const name of isMap(value) ? Object.keys(value) : []) {
     if (known.includes(plainName(name))) continue;
     warnings.add('unread-field', line, { field: inputExcerpt(`${prefix}${name}`) });
   }
@@ -74,11 +72,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   const f = NAMES.get(name);
   if (f === undefined) {
     const known = 'get, put, append, read, write';
-    throw new RecordError('unknown-operation', line, {
-      f: inputExcerpt(op),
-      model: 'kv-append',
-      known,
-    });
+    const parameters = { f: inputExcerpt(op), model: 'kv-append', known };
+    throw new RecordError('unknown-operation', line, parameters);
   }
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
@@ -95,8 +90,7 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
 
 function versionOf(part: string, version: unknown, line: number): number | undefined {
   if (version === undefined || typeof version === 'number') return version;
-  const parameters = { field: `${part}.Version`, expected: 'number', found: inputExcerpt(version) };
-  throw new RecordError('wrong-type', line, parameters);
+  throw wrongType(line, `${part}.Version`, 'number', version);
 }
 
 export interface Answer {
@@ -178,7 +172,7 @@ export function answerOf(
   const isEcho = (value: unknown): boolean =>
     isZero(value) || JSON.stringify(value) === JSON.stringify(request.value);
   const bare = reads || isEcho(output) ? { value: output ?? null } : { status: output };
-  const fields: PorcupineFields = isObject(output) ? normalizedFields(output) : bare;
+  const fields: PorcupineFields = isMap(output) ? normalizedFields(output) : bare;
   warnOfOthers(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
     ([name, value]) => statedBy(name, value, reads),

@@ -16,7 +16,7 @@ import {
 import type { Answer, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
 import { asCompareAndSet } from './porcupine-versions.ts';
 import type { Exchange, Translated } from './porcupine-versions.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
+import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 
 export function isPorcupine(value: unknown): boolean {
   const { call, input, kind, id, events } = normalizedFields(value);
@@ -90,13 +90,7 @@ export class PorcupineHistory {
     const { kind, value } = fields;
     const id = inputExcerpt(fields['id']);
     const returns = KINDS.get(inputExcerpt(kind).toLowerCase());
-    if (returns === undefined) {
-      throw new RecordError('wrong-type', line, {
-        field: 'Kind',
-        expected: 'kind',
-        found: inputExcerpt(kind),
-      });
-    }
+    if (returns === undefined) throw wrongType(line, 'Kind', 'kind', kind);
     const now: Time = [this.events++, 0];
     const open = this.open.get(id);
     if (returns !== (open !== undefined)) throw new RecordError('unpaired', line, { id });
@@ -208,9 +202,5 @@ function parseTime(field: string, value: unknown, line: number): Time {
   }
   // The JSON reader keeps very long integers as strings.
   if (typeof value === 'string' && /^-?\d+$/.test(value)) return [BigInt(value), 0];
-  throw new RecordError('wrong-type', line, {
-    field,
-    expected: 'number',
-    found: inputExcerpt(value),
-  });
+  throw wrongType(line, field, 'number', value);
 }

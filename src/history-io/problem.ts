@@ -63,3 +63,11 @@ export function inputExcerpt(value: unknown): string {
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value));
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
+
+export const wrongType = (
+  line: number,
+  field: string,
+  expected: string,
+  found: unknown,
+): RecordError =>
+  new RecordError('wrong-type', line, { field, expected, found: inputExcerpt(found) });

@@ -1,5 +1,5 @@
 /** Transactional histories: the reads and writes of each session's transactions, in session order. */
-import { RecordError, inputExcerpt } from './problem.ts';
+import { wrongType } from './problem.ts';
 
 export type TransactionStep = readonly [
   f: 'w' | 'r',
@@ -14,15 +14,14 @@ export function sessionsOf(
 ): readonly (readonly SessionTransaction[])[] {
   const list = (of: unknown, field: string): readonly unknown[] => {
     if (Array.isArray(of)) return of;
-    throw new RecordError('wrong-type', line, { field, expected: 'list', found: inputExcerpt(of) });
+    throw wrongType(line, field, 'list', of);
   };
   return list(value, 'sessions').map((session, s) =>
     list(session, `sessions.${s}`).map((transaction, t) => {
       const field = `sessions.${s}.${t}`;
       return list(transaction, field).map((step, at) => {
         if (isStep(step)) return step;
-        const parameters = { field: `${field}.${at}`, expected: 'step', found: inputExcerpt(step) };
-        throw new RecordError('wrong-type', line, parameters);
+        throw wrongType(line, `${field}.${at}`, 'step', step);
       });
     }),
   );

@@ -10,7 +10,7 @@ import { cityNamed, foldedName, parseDecisionFile, sumBy } from '../engine/inter
 import type { DecisionInput, DecisionFile } from '../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, Noted } from './decision-notes.ts';
-import { readJson } from './json.ts';
+import { readJson, TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
 import { greatCircleKm } from './warnings.ts';
@@ -39,10 +39,7 @@ export const isDecisionText = (text: string): boolean =>
   text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
 
 export function readDecisionFile(text: string): Noted<DecisionFile> {
-  if (text.length > LIMITS.text) {
-    const parameters = { limit: LIMITS.text, of: 'characters' };
-    return { ok: false, problem: { kind: 'too-large', path: '', parameters } };
-  }
+  if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const json = readJson(text);
   if (!json.ok) return json;
   const file = parseDecisionFile(json.value.value);

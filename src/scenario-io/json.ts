@@ -17,6 +17,12 @@ export interface ParsedJson {
   readonly twice: readonly string[];
 }
 
+export const TOO_LONG: Problem = {
+  kind: 'too-large',
+  path: '',
+  parameters: { limit: LIMITS.text, of: 'characters' },
+};
+
 export function readJson(written: string): Parsed<ParsedJson> {
   const { text, deepAt } = plain(unfenced(written));
   const lineAt = (offset: number): number => text.slice(0, offset).split(/\r\n|\r|\n/).length;

@@ -26,7 +26,7 @@ import {
   scenarioCarrying,
   withoutVariant,
 } from '../engine/internal.ts';
-import { readJson } from './json.ts';
+import { readJson, TOO_LONG } from './json.ts';
 import type { ParsedJson } from './json.ts';
 import { overlongList } from './overlong.ts';
 
@@ -54,19 +54,14 @@ export type ReadRunFile =
 /** Maximum file size in bytes. UTF-16 takes two bytes per character, plus a BOM. */
 export const BYTES_MAX = 2 * LIMITS.text + 2;
 
-export const TOO_LONG: Problem = {
-  kind: 'too-large',
-  path: '',
-  parameters: { limit: LIMITS.text, of: 'characters' },
-};
-
 export function readRunFile(text: string): ReadRunFile {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const overlong = overlongList(text);
   if (overlong) return { ok: false, problem: overlong };
   const read = readJson(text);
   if (!read.ok) return read;
-  const whole = withoutSchema(read.value.value);
+  // Only code editors use `$schema`.
+  const whole = without('$schema', read.value.value);
   if (isSystem(whole)) return readSystem({ ...read.value, value: respelledSystem(whole) });
   const playhead = playheadOf(whole);
   const { json, run } = parseLeniently({
@@ -124,10 +119,7 @@ export const firstRun = (scenario: Run['scenario']): Run => ({
 });
 
 /** Parses the file as written. Only if that fails, normalizes spellings and parses again. */
-function parseLeniently(written: ParsedJson): {
-  json: ParsedJson;
-  run: ReturnType<typeof parseRun>;
-} {
+function parseLeniently(written: ParsedJson) {
   const parse = (json: ParsedJson) =>
     isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json);
   const run = parse(written);
@@ -152,9 +144,6 @@ function problemsIn(json: ParsedJson): readonly Problem[] {
     path: `scenario.${problem.path}`,
   }));
 }
-
-/** Drops the `$schema` field, which only code editors use. */
-const withoutSchema = (value: unknown): unknown => without('$schema', value);
 
 function without(name: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return value;
