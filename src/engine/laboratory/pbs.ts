@@ -59,9 +59,9 @@ const fresh = (t: number, value: number, tolerance: number): Published => ({
 
 function systems(
   name: string,
-  pairs: readonly Pair[],
-  readAfter: readonly number[],
   copy: LatencySpec,
+  readAfter: readonly number[],
+  ...pairs: Pair[]
 ): Experiment['scenarios'] {
   return Object.fromEntries(
     pairs.map((pair) => {
@@ -94,16 +94,7 @@ export const PBS_SSD: Experiment = {
     ...times([2, 2], 1.62, 1.64),
   ],
   runs: 500,
-  scenarios: systems(
-    'pbs-ssd',
-    [
-      [1, 1],
-      [2, 1],
-      [2, 2],
-    ],
-    [0, 1960],
-    SSD,
-  ),
+  scenarios: systems('pbs-ssd', SSD, [0, 1960], [1, 1], [2, 1], [2, 2]),
 };
 
 export const PBS_DISK: Experiment = {
@@ -118,16 +109,7 @@ export const PBS_DISK: Experiment = {
     ...times([1, 3], 0.65, 112.65),
   ],
   runs: 500,
-  scenarios: systems(
-    'pbs-disk',
-    [
-      [1, 1],
-      [2, 2],
-      [1, 3],
-    ],
-    [0, 10_000, 52_200],
-    DISK,
-  ),
+  scenarios: systems('pbs-disk', DISK, [0, 10_000, 52_200], [1, 1], [2, 2], [1, 3]),
 };
 
 /** Two replicas. Replication takes 0 or 10 ms with equal probability; all else is instant. */

@@ -13,7 +13,7 @@ import { LIMITS } from '../validation/limits.ts';
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { parseShape } from '../validation/shape.ts';
-import { intervention, mode, parseScenario, setting } from '../scenario/schema.ts';
+import { intervention, mode, parseScenario, setting, interventions } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { OUTCOMES, readingsIn } from '../reading/conditions.ts';
@@ -25,32 +25,13 @@ import type { Scene } from './scenes.ts';
 import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Lesson, LessonStep } from './types.ts';
 import { findProofRequests } from './cap-proof.ts';
-
-type Refused = ReturnType<typeof refused>;
+import { unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
 
 /** Intervention kinds that an exercise can allow. Client requests are allowed by client id instead. */
-const ALLOWABLE_KINDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
-  'cut',
-  'heal',
-  'crash',
-  'restart',
-  'block',
-  'unblock',
-  'hold',
-  'release',
-  'pause',
-  'resume',
-  'skew',
-  'set',
-  'storm',
-  'move',
-  'members',
-  'takeover',
-  'transfer',
-  'switch',
-  'message',
-  'answer',
-];
+const ALLOWABLE_KINDS = interventions.options
+  .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
+  .filter((kind) => kind !== 'invoke');
 
 const may = v.exactOptional;
 const time = micros(0, LIMITS.played);
@@ -147,7 +128,7 @@ const lessonSchema = v.strictObject({
   words: may(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
 });
 
-const within = (part: string, { kind, path, parameters }: Problem): Refused =>
+const within = (part: string, { kind, path, parameters }: Problem): ValidationFailure =>
   refused(kind, path === '' ? part : `${part}.${path}`, parameters);
 
 function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
@@ -180,7 +161,10 @@ export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly st
     ...(exercise?.space?.map((one) => one.say) ?? []),
   ].filter((name) => name !== undefined);
 
-function checkFields({ acts = [], plays = 0, ...step }: LessonStep, scene: Scene): Refused | null {
+function checkFields(
+  { acts = [], plays = 0, ...step }: LessonStep,
+  scene: Scene,
+): ValidationFailure | null {
   if (step.bet && step.exercise) return refused('contradicts', 'bet', either('exercise'));
   if (step.figure && step.exercise) return refused('contradicts', 'figure', either('exercise'));
   if (step.figure?.runs && !scene.before) return refused('missing', 'again');
@@ -194,34 +178,34 @@ function checkFields({ acts = [], plays = 0, ...step }: LessonStep, scene: Scene
 }
 
 const either = (other: string) => ({ with: other, how: 'either' });
-const unknown = (path: string, what: string, name: string): Refused =>
-  refused('unknown-reference', path, { what, id: name });
 
-function checkNames(step: LessonStep, { shown }: Scene, scenario: Scenario): Refused | null {
+function checkNames(
+  step: LessonStep,
+  { shown }: Scene,
+  scenario: Scenario,
+): ValidationFailure | null {
   if (shown && !Object.hasOwn(scenario.services, shown.service))
-    return unknown('shown', 'service', shown.service);
+    return unknown('service', shown.service, 'shown');
   if (shown && !Object.hasOwn(scenario.services[shown.service]!.initial, shown.key))
-    return unknown('shown', 'key', shown.key);
+    return unknown('key', shown.key, 'shown');
   const unread = readingsIn(conditionsOf(step)).find((name) => {
     const reading = readingOf(name);
     return !reading || !isReadable(reading, scenario);
   });
-  return unread === undefined ? null : unknown('', 'reading', unread);
+  return unread === undefined ? null : unknown('reading', unread, '');
 }
 
-function checkFree({ exercise }: LessonStep, scene: Scene, { clients }: Scenario): Refused | null {
+function checkFree(
+  { exercise }: LessonStep,
+  scene: Scene,
+  { clients }: Scenario,
+): ValidationFailure | null {
   const { may: free, offers = [], answers } = exercise ?? {};
   const names = ['rule', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
   const unknownName = free?.find((name) => !names.includes(name));
   if (unknownName !== undefined) {
-    const parameters = {
-      expected: [
-        'rule',
-        ...ALLOWABLE_KINDS,
-        ...clients.slice(0, 2).map((client) => client.id),
-      ].join(' | '),
-      received: unknownName,
-    };
+    const expected = names.slice(0, 1 + ALLOWABLE_KINDS.length + 2).join(' | ');
+    const parameters = { expected, received: unknownName };
     return refused('out-of-range', 'exercise.may', parameters);
   }
   const barred = offers.findIndex((act) => free && !free.includes(permissionFor(act)));
@@ -240,7 +224,11 @@ function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed
   return unfit ?? resolveScenario(whole);
 }
 
-function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Refused | null {
+function checkStep(
+  lesson: Lesson,
+  index: number,
+  scenes: readonly Scene[],
+): ValidationFailure | null {
   const [scene, last] = [scenes[index]!, scenes[index - 1]];
   const step = lesson.steps[index]!;
   // Only a step that restarts the run (`again`) may start before the previous step's end.
@@ -254,7 +242,7 @@ function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Ref
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
     ? (checkNames(step, scene, scenario.value) ?? checkFree(step, scene, scenario.value))
-    : unknown('', 'words', unsaid);
+    : unknown('words', unsaid, '');
 }
 
 /**

@@ -45,11 +45,8 @@ export class LessonEvaluator {
   /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|dearerMs|faultless)/.test(name));
-    return readAll(
-      names,
-      this.current.at(moment),
-      before && compares ? this.previous.at(before) : null,
-    );
+    const seen = this.current.at(moment);
+    return readAll(names, seen, before && compares ? this.previous.at(before) : null);
   }
 
   hashAt(moment: RunMoment): string {

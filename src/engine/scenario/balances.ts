@@ -1,5 +1,4 @@
 import { clearingOf } from '../datatypes/clearing/record.ts';
-import { KINDS } from '../datatypes/index.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import { accountOf } from '../datatypes/account/record.ts';
 import { bankOf } from '../datatypes/record.ts';
@@ -8,11 +7,9 @@ import type { OperationRecord } from '../history/history.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
-import { kindsAmong } from './kinds.ts';
 import { isOnDisk } from './on-disk.ts';
 import type { Simulation } from './simulation.ts';
-
-const kindsOf = kindsAmong(KINDS);
+import { kindsOf } from './built-in-kinds.ts';
 
 export type PaymentMethod = 'wallet' | 'card' | 'neft';
 

@@ -48,7 +48,8 @@ export function expandCrowd(scenario: Scenario): Scenario {
   const used = crowdService(scenario, crowd);
   const service = scenario.services[used]!;
   const keys = Array.from({ length: walletCount(crowd) }, (_, index) => crowdWallet(index));
-  const wallets = Object.fromEntries(keys.map((key) => [key, crowd.balance]));
+  const absent = keys.filter((key) => !Object.hasOwn(service.initial, key));
+  const wallets = Object.fromEntries(absent.map((key) => [key, crowd.balance]));
   const taken = new Set(scenario.clients.map(({ id }) => id));
   const added = customers(scenario, crowd, keys).filter(({ id }) => !taken.has(id));
   return {
@@ -56,19 +57,10 @@ export function expandCrowd(scenario: Scenario): Scenario {
     services: {
       ...scenario.services,
       // Existing keys stay first, because share links refer to keys by position.
-      [used]: { ...service, initial: { ...service.initial, ...absent(wallets, service) } },
+      [used]: { ...service, initial: { ...service.initial, ...wallets } },
     },
     clients: crowd.first ? [...added, ...scenario.clients] : [...scenario.clients, ...added],
   };
-}
-
-function absent(
-  wallets: Readonly<Record<Key, number>>,
-  { initial }: { readonly initial: Readonly<Record<Key, number>> },
-): Record<Key, number> {
-  return Object.fromEntries(
-    Object.entries(wallets).filter(([key]) => !Object.hasOwn(initial, key)),
-  );
 }
 
 function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSettings[] {

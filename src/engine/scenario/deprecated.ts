@@ -1,6 +1,6 @@
 /** Exports of earlier releases, kept only for external programs. */
 import type { Change } from '../model.ts';
-import type { RunSnapshot } from './run-report.ts';
+import { isFaultFree } from './run-report.ts';
 import { unfinishedScenario } from './schema.ts';
 import type { Scenario } from './types.ts';
 
@@ -28,17 +28,8 @@ export const isUnfinishedScenario = (data: unknown): data is Scenario =>
  * True if nothing is cut, blocked, held, paused or down.
  * @deprecated Ignores slow disks and lossy links. `convergenceStatusOf` says when replicas must agree.
  */
-export function isWhole(sight: {
-  readonly cuts: readonly number[];
-  readonly faults: Pick<RunSnapshot['faults'], 'blocked' | 'held'>;
-  readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
-}): boolean {
-  const { cuts, faults, replicas } = sight;
-  return (
-    cuts.every((place) => place < 0) &&
-    faults.blocked.length + faults.held.length === 0 &&
-    replicas.every(({ up, paused }) => up && !paused)
-  );
+export function isWhole(sight: Parameters<typeof isFaultFree>[0]): boolean {
+  return isFaultFree(sight);
 }
 
 /**

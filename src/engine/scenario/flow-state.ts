@@ -9,8 +9,8 @@ import type { OperationRecord } from '../history/history.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Content, HeldVersion, Key, OperationId } from '../model.ts';
 import { convergedContent } from './balances.ts';
-import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 export interface CallEffect {
   /** What the callee did, even if its reply was lost. `unknown`: all the callee's replicas are down. */
@@ -18,8 +18,6 @@ export interface CallEffect {
   /** How often a retry took effect again, at a callee that is not idempotent. */
   readonly repeats?: number;
 }
-
-const kindsOf = kindsAmong(KINDS);
 
 export const payeeOf = ({ op }: OperationRecord): string | undefined =>
   op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;

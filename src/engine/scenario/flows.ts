@@ -1,4 +1,3 @@
-import { KINDS } from '../datatypes/index.ts';
 import type { History } from '../history/recorder.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Observer } from '../kernel/ports.ts';
@@ -13,11 +12,11 @@ import type { ClientConfig, SimulatedClients } from '../workload/clients.ts';
 import { payeesOf } from './key-operations.ts';
 import { flowsSeen } from './flows-seen.ts';
 import type { FlowsSeen } from './flows-seen.ts';
-import { kindsAmong } from './kinds.ts';
 import { paymentsViewOf } from './payments-view.ts';
 import type { PaymentsView } from './payments-view.ts';
 import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 export interface Flows {
   readonly way: (operation: OperationId) => readonly ServiceCallHop[];
@@ -33,7 +32,6 @@ export interface Flows {
   readonly payments: () => PaymentsView | null;
 }
 
-const kindsOf = kindsAmong(KINDS);
 const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
 
 function conductOf(service: ServiceSettings): PollingPolicy {

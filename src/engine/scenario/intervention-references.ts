@@ -51,16 +51,13 @@ function checkIntervention(
       return checkPairs(act.pairs, names, `${path}.pairs`);
     case 'set':
       return checkSet(act, names, path);
-    case 'members': {
-      const hosts = scenario.services[act.service]?.hosts;
-      if (!hosts) return unknown('service', act.service, `${path}.service`);
-      return checkIds(act.hosts, new Set(hosts), 'service-host', `${path}.hosts`);
-    }
+    case 'members':
     case 'takeover':
     case 'transfer': {
       const all = scenario.services[act.service]?.hosts;
       if (!all) return unknown('service', act.service, `${path}.service`);
-      if (!all.includes(act.host)) return unknown('service-host', act.host, `${path}.host`);
+      if (act.kind !== 'members' && !all.includes(act.host))
+        return unknown('service-host', act.host, `${path}.host`);
       return checkIds(act.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
     }
     case 'switch':

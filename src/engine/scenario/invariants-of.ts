@@ -5,19 +5,17 @@ import type { InvariantName } from '../measure/invariants.ts';
 import type { Measures } from '../measure/measures.ts';
 import { countOlderThanStated } from '../measure/read-back.ts';
 import type { Audit } from './audit.ts';
-import { kindsAmong } from './kinds.ts';
 import { convergenceStatusOf } from './run-report.ts';
 import { missingIn } from './missing.ts';
 import { isPromised, wasTakenOver } from './promised.ts';
 import type { Simulation } from './simulation.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 export interface InvariantResult {
   readonly name: InvariantName;
   readonly promised: boolean;
   readonly breaches: number;
 }
-
-const kindsOf = kindsAmong(KINDS);
 
 /** The sum over all numeric registers of their worst value below zero, as seen by clients. */
 function registersBelowZero({ history, scenario }: Simulation): number {

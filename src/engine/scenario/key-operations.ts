@@ -1,14 +1,11 @@
-import { KINDS } from '../datatypes/index.ts';
 import type { ActField, ActionSpec } from '../datatypes/record.ts';
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Change, Content, ChangeFields, Key, Replacement } from '../model.ts';
-import { kindsAmong } from './kinds.ts';
 import { fitsPolicy } from './policies.ts';
 import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
-
-const kindsOf = kindsAmong(KINDS);
+import { kindsOf } from './built-in-kinds.ts';
 
 /** The key's type-specific operations. Empty if it takes only `pay` and `add`. */
 export const keyActForms = (

@@ -4,27 +4,25 @@
  */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
+import { isFields, fieldsIn } from '../validation/spelling.ts';
+import type { UnknownFields } from '../validation/spelling.ts';
 
 const SHARES_MERGE_SINCE = 5;
 
-type Fields = Readonly<Record<string, unknown>>;
+type Fields = UnknownFields;
 /** The `kind` and `join` of each key group, by setting path. */
 type Groups = ReadonlyMap<string, Fields>;
 
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
-
 /** Migrates an unvalidated run. Returns the same object if it needs no migration. */
 export function migratedRun<Written>(written: Written): Written {
-  const { engineRevision, scenario: given, settings } = fieldsOf(written);
+  const { engineRevision, scenario: given, settings } = fieldsIn(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
   if (!Array.isArray(settings)) return written;
-  const old = fieldsOf(typeof given === 'string' ? builtIn(given) : given);
+  const old = fieldsIn(typeof given === 'string' ? builtIn(given) : given);
   const scenario = migratedScenario(old);
-  const chosen = settings.map(fieldsOf).findLast(({ path }) => path === STRATEGY)?.['value'];
+  const chosen = settings.map(fieldsIn).findLast(({ path }) => path === STRATEGY)?.['value'];
   const before = (of: Fields): Groups =>
-    applied(groupsOf(of), fieldsOf(of['strategies'])[String(chosen)]);
+    applied(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
   const all = withJoins(settings, before(old), before(scenario));
   if (scenario === old && all === settings) return written;
   return { ...written, scenario: scenario === old ? given : scenario, settings: all };
@@ -32,11 +30,11 @@ export function migratedRun<Written>(written: Written): Written {
 
 function migratedScenario(old: Fields): Fields {
   const services = mapped(old['services'], (service) => {
-    const { keys } = fieldsOf(service);
+    const { keys } = fieldsIn(service);
     const merged = mapped(keys, (group) =>
-      isUnmerged(fieldsOf(group)) ? { ...fieldsOf(group), join: 'merge' } : group,
+      isUnmerged(fieldsIn(group)) ? { ...fieldsIn(group), join: 'merge' } : group,
     );
-    return merged === keys ? service : { ...fieldsOf(service), keys: merged };
+    return merged === keys ? service : { ...fieldsIn(service), keys: merged };
   });
   const [was, is] = [groupsOf(old), groupsOf({ services })];
   const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
@@ -72,16 +70,16 @@ function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
 
 const groupsOf = ({ services }: Fields): Groups =>
   new Map(
-    Object.entries(fieldsOf(services)).flatMap(([id, service]) =>
-      Object.entries(fieldsOf(fieldsOf(service)['keys'])).map(
-        ([name, group]) => [`services.${id}.keys.${name}`, fieldsOf(group)] as const,
+    Object.entries(fieldsIn(services)).flatMap(([id, service]) =>
+      Object.entries(fieldsIn(fieldsIn(service)['keys'])).map(
+        ([name, group]) => [`services.${id}.keys.${name}`, fieldsIn(group)] as const,
       ),
     ),
   );
 
 function applied(groups: Groups, settings: unknown): Groups {
   const result = new Map(groups);
-  for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsOf) : []) {
+  for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsIn) : []) {
     if (typeof path !== 'string') continue;
     const [, group, field] = /^(services\.[^.]+\.keys\.[^.]+)\.(kind|join)$/.exec(path) ?? [];
     if (group && field) result.set(group, { ...result.get(group), [field]: value });

@@ -1,16 +1,14 @@
-import { KINDS } from '../datatypes/index.ts';
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import { measureKeySubset } from '../measure/key-subset.ts';
 import type { KeySubset } from '../measure/key-subset.ts';
 import type { Content } from '../model.ts';
-import { kindsAmong } from './kinds.ts';
 import { releasedBill } from './deprecated-bill.ts';
 import type { PartMeasures } from './deprecated-bill.ts';
 import type { Simulation } from './simulation.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
-const kindsOf = kindsAmong(KINDS);
 type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;

@@ -13,13 +13,12 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Key, OperationId } from '../model.ts';
-import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 type Running = Pick<Simulation, 'scenario' | 'replicas'>;
 
-const kindsOf = kindsAmong(KINDS);
 const SWITCHES: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
   ({ name }) => name,
 );

@@ -1,5 +1,4 @@
 /** The complete set of engine components. plain-parts.ts has the Raft-only set. */
-import { KINDS } from '../datatypes/index.ts';
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
 import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
@@ -9,18 +8,18 @@ import { MODE_PRESETS } from '../protocol/modes.ts';
 import { refusedBy } from './key-operations.ts';
 import { callsOn } from './calls-on.ts';
 import { callPathsOf, flowing, flowsOf } from './flows.ts';
-import { kindsAmong } from './kinds.ts';
 import { readStatusAt } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
 import { measuresIn } from './missing.ts';
 import type { FullEngineParts } from './plain-parts.ts';
 import { policies } from './policies.ts';
 import { modeSwitch } from './mode-switch.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 export const fullEngineParts: FullEngineParts = {
   protocols: PROTOCOLS,
   rules: MODE_PRESETS,
-  kindsOf: kindsAmong(KINDS),
+  kindsOf,
   refusedBy,
   missed: (world) => new MissedWrites(world),
   knowledge: (world) => (world.shows ? new CrdtConsistencyMeter(world) : null),

@@ -5,11 +5,9 @@ import { calleeOf } from '../datatypes/flow/record.ts';
 import { KINDS } from '../datatypes/index.ts';
 import { bankOf } from '../datatypes/record.ts';
 import type { Kind } from '../datatypes/record.ts';
-import { kindsAmong } from './kinds.ts';
 import { modePreset } from './presets.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
-
-const kindsOf = kindsAmong(KINDS);
+import { kindsOf } from './built-in-kinds.ts';
 
 type KindAt = (service: string, key: string) => Kind | undefined;
 

@@ -48,13 +48,8 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
 /** True if no other setting or mode switch has overridden any part of the chosen strategy. */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
-  const alone = writtenScenario({
-    scenario: run.scenario,
-    settings: [{ path: STRATEGY, value: strategy }],
-    seed: run.seed,
-    interventions: [],
-    engineRevision: run.engineRevision,
-  });
+  const { mode: _, ...modeless } = run;
+  const alone = writtenScenario({ ...modeless, settings: [{ path: STRATEGY, value: strategy }] });
   const meant = alone.ok ? alone.value : written;
   const paths = written.strategies![strategy]!.map(({ path }) => path);
   const set = writtenScenario(run);

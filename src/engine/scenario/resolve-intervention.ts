@@ -38,28 +38,26 @@ export function resolveIntervention(
   switching: Switching,
 ): ResolvedIntervention | Unknown {
   try {
-    return intervention.kind === 'switch'
-      ? resolveSwitch(scenario, intervention, switching)
-      : resolve(scenario, intervention);
+    return resolve(scenario, intervention, switching);
   } catch (problem) {
     if (problem instanceof UnknownName) return { unknown: problem.id };
     throw problem;
   }
 }
 
-function resolveSwitch(
-  { services }: Scenario,
-  { at, service: id, mode }: Extract<Intervention, { kind: 'switch' }>,
-  switching: Switching,
-): ResolvedIntervention {
-  if (!services[id]) throw new UnknownName(id);
-  const service = Object.keys(services).indexOf(id);
-  return { kind: 'switch', at, service, mode, ...switching(id, mode, at) };
+/** Finds a service's index and hosts, and checks that the `named` hosts are among them. */
+function serviceWith({ services }: Scenario, id: string, named: readonly string[] = []) {
+  const all = services[id]?.hosts;
+  if (!all) throw new UnknownName(id);
+  const unknownHost = named.find((host) => !all.includes(host));
+  if (unknownHost !== undefined) throw new UnknownName(unknownHost);
+  return { service: Object.keys(services).indexOf(id), all };
 }
 
 function resolve(
   scenario: Scenario,
-  act: Exclude<Intervention, { kind: 'switch' }>,
+  act: Intervention,
+  switching: Switching,
 ): ResolvedIntervention {
   const { at } = act;
   const fibre = (id: string): number => position(scenario.fibres, id);
@@ -100,38 +98,24 @@ function resolve(
       return { kind: 'answer', at, client, tells: act.tells ?? null };
     }
     case 'takeover':
-    case 'transfer':
-      return resolveLeader(scenario, act);
+    case 'transfer': {
+      // The new leader always votes.
+      const voters = [act.host, ...(act.hosts ?? [])];
+      const { service, all } = serviceWith(scenario, act.service, voters);
+      const members = act.hosts ? replicasOn(all, voters) : null;
+      const delay = (act.kind === 'takeover' && act.delay) || 0;
+      return { kind: act.kind, at, service, to: all.indexOf(act.host), members, delay };
+    }
     case 'members': {
-      const services = Object.keys(scenario.services);
-      const service = services.indexOf(act.service);
-      const all = scenario.services[act.service]?.hosts;
-      if (!all) throw new UnknownName(act.service);
-      const unknownHost = act.hosts.find((id) => !all.includes(id));
-      if (unknownHost !== undefined) throw new UnknownName(unknownHost);
+      const { service, all } = serviceWith(scenario, act.service, act.hosts);
       return { kind: 'members', at, service, members: replicasOn(all, act.hosts) };
     }
+    case 'switch': {
+      const { service } = serviceWith(scenario, act.service);
+      const next = switching(act.service, act.mode, at);
+      return { kind: 'switch', at, service, mode: act.mode, ...next };
+    }
   }
-}
-
-function resolveLeader(
-  { services }: Scenario,
-  act: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
-): ResolvedIntervention {
-  const { kind, at, host, hosts } = act;
-  const all = services[act.service]?.hosts;
-  if (!all) throw new UnknownName(act.service);
-  const unknownHost = [host, ...(hosts ?? [])].find((id) => !all.includes(id));
-  if (unknownHost !== undefined) throw new UnknownName(unknownHost);
-  return {
-    kind,
-    at,
-    service: Object.keys(services).indexOf(act.service),
-    to: all.indexOf(host),
-    // The new leader always votes.
-    members: hosts ? replicasOn(all, [host, ...hosts]) : null,
-    delay: (kind === 'takeover' && act.delay) || 0,
-  };
 }
 
 function resolveSet(

@@ -13,6 +13,7 @@ import {
   matcher,
   respelled,
   respelledAt,
+  fieldsIn,
 } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 import { SERVICE_MODES } from '../protocol/modes.ts';
@@ -28,21 +29,21 @@ const idsOf = (list: unknown): string[] =>
   Array.isArray(list)
     ? list.flatMap((item) => (typeof item?.id === 'string' ? [item.id] : []))
     : [];
-const fieldsOf = (value: unknown): UnknownFields => (isFields(value) ? value : {});
-const namesIn = (value: unknown): string[] => Object.keys(fieldsOf(value));
+
+const namesIn = (value: unknown): string[] => Object.keys(fieldsIn(value));
 
 function referencesOf(scenario: UnknownFields): References {
-  const services = Object.values(fieldsOf(scenario['services']));
+  const services = Object.values(fieldsIn(scenario['services']));
   const flows = services
-    .flatMap((service) => Object.values(fieldsOf(fieldsOf(service)['keys'])))
-    .map((group) => fieldsOf(fieldsOf(group)['flow']));
+    .flatMap((service) => Object.values(fieldsIn(fieldsIn(service)['keys'])))
+    .map((group) => fieldsIn(fieldsIn(group)['flow']));
   const declared: readonly (readonly [fields: readonly string[], names: readonly string[]])[] = [
     [['site', 'a', 'b', 'from', 'to'], idsOf(scenario['sites'])],
     [['fibres'], idsOf(scenario['fibres'])],
     [['host', 'hosts', 'members', 'silent', 'pairs', 'between'], idsOf(scenario['hosts'])],
     [['client'], idsOf(scenario['clients'])],
     [['service'], namesIn(scenario['services'])],
-    [['key', 'keys'], services.flatMap((service) => namesIn(fieldsOf(service)['initial']))],
+    [['key', 'keys'], services.flatMap((service) => namesIn(fieldsIn(service)['initial']))],
     [['call', 'of'], flows.flatMap((flow) => namesIn(flow['calls']))],
     [
       ['start', 'onOk', 'onDeclined', 'onOverload', 'onTimeout', 'onExceeded', 'onCancel'],
@@ -141,7 +142,7 @@ export function respelledRun(data: unknown): unknown {
   if (!isFields(data)) return data;
   const { scenario: written, ...rest } = data;
   const name = typeof written === 'string' ? builtInName(written) : undefined;
-  const scenario = fieldsOf(name === undefined ? respelledScenario(written) : builtIn(name));
+  const scenario = fieldsIn(name === undefined ? respelledScenario(written) : builtIn(name));
   const references = referencesOf(scenario);
   const run = mapFields(
     respelled(runSchema, rest) as UnknownFields,

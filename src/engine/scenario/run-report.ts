@@ -53,7 +53,11 @@ export interface RunSnapshot {
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
 }
 
-function isFaultFree({ cuts, faults, replicas }: RunSnapshot): boolean {
+type Outages = Pick<RunSnapshot, 'cuts' | 'replicas'> & {
+  readonly faults: Pick<Faults, 'blocked' | 'held'>;
+};
+
+export function isFaultFree({ cuts, faults, replicas }: Outages): boolean {
   return (
     cuts.every((place) => place < 0) &&
     faults.blocked.length + faults.held.length === 0 &&

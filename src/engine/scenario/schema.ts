@@ -36,12 +36,10 @@ import { retry, workload } from './workload-schema.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
 const at = micros(1, LIMITS.duration);
-const newLeader = {
-  at,
-  service: id,
-  host: id,
-  hosts: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
-};
+const fibres = listSchema(id, LIMITS.fibres, 1);
+const hosts = listSchema(id, LIMITS.hosts, 1);
+const where = v.exactOptional(listSchema(integer(0, 1000), LIMITS.fibres));
+const newLeader = { at, service: id, host: id, hosts: v.exactOptional(hosts) };
 
 const site = v.strictObject({
   id,
@@ -105,7 +103,7 @@ function settingsOf<T extends Record<string, { readonly settings: v.GenericSchem
 const service = v.strictObject({
   mode: v.picklist(SERVICE_MODES),
   switchable: v.exactOptional(v.boolean()),
-  hosts: listSchema(id, LIMITS.hosts, 1),
+  hosts,
   serviceMicros: v.exactOptional(micros(0, LIMITS.service)),
   initial: v.pipe(v.record(key, rupees), v.maxEntries(LIMITS.keys)),
   keys: v.exactOptional(v.record(key, keySettings)),
@@ -165,13 +163,10 @@ const crowd = v.strictObject({
 
 const namedCut = v.strictObject({
   id,
-  fibres: listSchema(id, LIMITS.fibres, 1),
-  where: v.exactOptional(listSchema(integer(0, 1000), LIMITS.fibres)),
+  fibres,
+  where,
   oneWay: v.exactOptional(v.boolean()),
-  groups: listSchema(
-    v.strictObject({ name: id, hosts: listSchema(id, LIMITS.hosts, 1) }),
-    LIMITS.hosts,
-  ),
+  groups: listSchema(v.strictObject({ name: id, hosts }), LIMITS.hosts),
 });
 
 const change = v.variant('kind', [
@@ -191,13 +186,8 @@ const act: v.GenericSchema<unknown, ClientRequest> = v.variant('kind', [
 ]);
 
 export const interventions = v.variant('kind', [
-  v.strictObject({
-    kind: v.literal('cut'),
-    at,
-    fibres: listSchema(id, LIMITS.fibres, 1),
-    where: v.exactOptional(listSchema(integer(0, 1000), LIMITS.fibres)),
-  }),
-  v.strictObject({ kind: v.literal('heal'), at, fibres: listSchema(id, LIMITS.fibres, 1) }),
+  v.strictObject({ kind: v.literal('cut'), at, fibres, where }),
+  v.strictObject({ kind: v.literal('heal'), at, fibres }),
   v.strictObject({ kind: v.literal('crash'), at, host: id }),
   v.strictObject({ kind: v.literal('restart'), at, host: id }),
   v.strictObject({ kind: v.literal('invoke'), at, client: id, act }),
@@ -213,25 +203,10 @@ export const interventions = v.variant('kind', [
     host: id,
     offset: micros(-LIMITS.timer, LIMITS.timer),
   }),
-  v.strictObject({
-    kind: v.literal('set'),
-    at,
-    path: shortTextSchema,
-    value: shareOrTime,
-  }),
-  v.strictObject({
-    kind: v.literal('storm'),
-    at,
-    fibres: listSchema(id, LIMITS.fibres, 1),
-    duration: at,
-  }),
+  v.strictObject({ kind: v.literal('set'), at, path: shortTextSchema, value: shareOrTime }),
+  v.strictObject({ kind: v.literal('storm'), at, fibres, duration: at }),
   v.strictObject({ kind: v.literal('move'), at, client: id, host: id }),
-  v.strictObject({
-    kind: v.literal('members'),
-    at,
-    service: id,
-    hosts: listSchema(id, LIMITS.hosts, 1),
-  }),
+  v.strictObject({ kind: v.literal('members'), at, service: id, hosts }),
   v.strictObject({
     kind: v.literal('takeover'),
     ...newLeader,

@@ -8,13 +8,13 @@ import type { Kind } from '../datatypes/record.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { ProtocolRecord } from '../protocol/record.ts';
 import { keyActForms } from './key-operations.ts';
-import { kindsAmong } from './kinds.ts';
 import { checkFlow } from './flow-references.ts';
 import { checkPolicy } from './policies.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import type { ScenarioIds } from './names.ts';
 import { resolveServices } from './presets.ts';
 import type { KeySettings, Scenario } from './types.ts';
+import { kindsOf } from './built-in-kinds.ts';
 
 /** The units allowed for each data type. Other types have no unit. */
 const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
@@ -49,7 +49,7 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
       if (misfit) return misfit;
     }
     // Check the settings of every protocol that the service runs or can be switched to.
-    const kindOf = kindsAmong(KINDS)(service.settings);
+    const kindOf = kindsOf(service.settings);
     for (const { name, check, enter } of RECORDS) {
       if (!enter && name !== service.protocol) continue;
       const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
@@ -66,14 +66,12 @@ function checkKind(
   path: string,
 ): ValidationFailure | null {
   const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
-  if (limit !== undefined && !takesLimit)
-    return refused('contradicts', `${path}.limit`, { with: `${path}.kind` });
-  if (every !== undefined && kind !== 'clearing')
-    return refused('contradicts', `${path}.every`, { with: `${path}.kind` });
-  if (idempotent !== undefined && kind !== 'account')
-    return refused('contradicts', `${path}.idempotent`, { with: `${path}.kind` });
-  if (flow && kind !== 'flow')
-    return refused('contradicts', `${path}.flow`, { with: `${path}.kind` });
+  const foreign = (field: string) =>
+    refused('contradicts', `${path}.${field}`, { with: `${path}.kind` });
+  if (limit !== undefined && !takesLimit) return foreign('limit');
+  if (every !== undefined && kind !== 'clearing') return foreign('every');
+  if (idempotent !== undefined && kind !== 'account') return foreign('idempotent');
+  if (flow && kind !== 'flow') return foreign('flow');
   if (!flow && kind === 'flow') return refused('missing', `${path}.flow`);
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
@@ -90,7 +88,7 @@ function checkKind(
     return refused('out-of-range', `${path}.join`, { expected: joins.join(' | '), received: join });
   if (unit === undefined) return null;
   const units = UNITS_OF[kind];
-  if (!units) return refused('contradicts', `${path}.unit`, { with: `${path}.kind` });
+  if (!units) return foreign('unit');
   return units.includes(unit)
     ? null
     : refused('out-of-range', `${path}.unit`, { expected: units.join(' | '), received: unit });

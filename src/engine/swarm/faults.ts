@@ -45,6 +45,7 @@ function drawFault(
   const repairs = dice.chance(45);
   const host = dice.oneOf(hosts);
   const fibre = dice.oneOf(fibres);
+  const set = (path: string, value: number): Intervention => ({ kind: 'set', at, path, value });
   switch (kind) {
     case 'cut':
       return { kind: repairs ? 'heal' : 'cut', at, fibres: dice.some(fibres) };
@@ -61,26 +62,11 @@ function drawFault(
     case 'storm':
       return { kind, at, fibres: dice.some(fibres), duration: dice.between(500, 5000) * MS };
     case 'loss':
-      return {
-        kind: 'set',
-        at,
-        path: `fibres.${fibre}.loss`,
-        value: repairs ? 0 : dice.below(30) / 100,
-      };
+      return set(`fibres.${fibre}.loss`, repairs ? 0 : dice.below(30) / 100);
     case 'delay':
-      return {
-        kind: 'set',
-        at,
-        path: `fibres.${fibre}.extra`,
-        value: repairs ? 0 : dice.between(1, 300) * MS,
-      };
+      return set(`fibres.${fibre}.extra`, repairs ? 0 : dice.between(1, 300) * MS);
     case 'disk':
-      return {
-        kind: 'set',
-        at,
-        path: `hosts.${host}.disk`,
-        value: repairs ? 0 : dice.below(200) * MS,
-      };
+      return set(`hosts.${host}.disk`, repairs ? 0 : dice.below(200) * MS);
   }
 }
 
@@ -121,12 +107,8 @@ export function drawMembershipChanges(
   const changes: Intervention[] = [];
   if (pace === 0) return changes;
   for (let at = pace; at < end; at += dice.between(1 * MS, 2 * pace)) {
-    changes.push({
-      kind: 'members',
-      at,
-      service: 'main',
-      hosts: isRolling ? allButOne() : dice.some(hosts),
-    });
+    const voters = isRolling ? allButOne() : dice.some(hosts);
+    changes.push({ kind: 'members', at, service: 'main', hosts: voters });
   }
   return changes;
 }

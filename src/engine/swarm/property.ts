@@ -33,6 +33,16 @@ export interface SwarmProperty {
   readonly afterSwitch?: true;
 }
 
+type Checks = Omit<SwarmProperty, 'name' | 'protocol' | 'kind'>;
+
+/** The builders of one protocol's safety and liveness properties. */
+export function propertiesFor(protocol: string) {
+  const builder =
+    (kind: SwarmProperty['kind']) =>
+    (name: string, checks: Checks): SwarmProperty => ({ name, protocol, kind, ...checks });
+  return { safety: builder('safety'), liveness: builder('liveness') };
+}
+
 /** True if no operation invoked after recovery failed or timed out. A declined payment counts as answered. */
 export const answeredAfterRecovery = ({ simulation }: SwarmObservation): boolean =>
   simulation.history.every(

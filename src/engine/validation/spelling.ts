@@ -29,6 +29,8 @@ export type UnknownFields = Readonly<Record<string, unknown>>;
 export const isFields = (value: unknown): value is UnknownFields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+export const fieldsIn = (value: unknown): UnknownFields => (isFields(value) ? value : {});
+
 const LONGEST = Math.max(LIMITS.timeline, LIMITS.sites * LIMITS.sites, LIMITS.hosts * LIMITS.hosts);
 
 /** True if `data` has more items than any list or record in a scenario may have. */

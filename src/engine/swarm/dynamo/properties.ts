@@ -18,7 +18,7 @@ import { mergesAny } from '../../scenario/kinds.ts';
 import type { Simulation } from '../../scenario/simulation.ts';
 import type { ConsistencyLevelName } from '../../scenario/types.ts';
 import { missingIn } from '../../scenario/missing.ts';
-import { answeredAfterRecovery } from '../property.ts';
+import { answeredAfterRecovery, propertiesFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 
 const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
@@ -199,40 +199,27 @@ function isLinearizable({ simulation }: SwarmObservation): boolean {
   return judgeLinearizable(history, { explained: false }).verdict === 'ok';
 }
 
+const { safety, liveness } = propertiesFor('dynamo');
+
 export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
-  {
-    name: 'serial-is-linearizable',
-    protocol: 'dynamo',
-    kind: 'safety',
-    given: hasOnePaxos,
-    kept: isLinearizable,
-  },
-  {
-    name: 'quorum-reads-are-fresh',
-    protocol: 'dynamo',
-    kind: 'safety',
+  safety('serial-is-linearizable', { given: hasOnePaxos, kept: isLinearizable }),
+  safety('quorum-reads-are-fresh', {
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noSkew(conditions) &&
       noRetries(conditions) &&
       dynamoSettings(conditions).commitLog !== 'periodic',
     kept: ({ simulation }) => simulation.measures().staleReads === 0,
-  },
-  {
-    name: 'reads-never-go-back',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('reads-never-go-back', {
     // This property holds if any two read quorums intersect and a read repairs its whole quorum before replying.
     given: (conditions) =>
       quorumsIntersect(conditions, 'reads', 'reads') &&
       conditions.service.readRepair === 'blocking' &&
       dynamoSettings(conditions).commitLog !== 'periodic',
     kept: neverWentBack,
-  },
-  {
-    name: 'changes-replace-what-they-saw',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('changes-replace-what-they-saw', {
     // This property holds despite clock skew, because the coordinator picks a timestamp above the one it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
@@ -241,11 +228,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
       dynamoSettings(conditions).bareClock !== true &&
       dynamoSettings(conditions).commitLog !== 'periodic',
     kept: replacedWhatTheySaw,
-  },
-  {
-    name: 'own-writes-stay',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('own-writes-stay', {
     // This property holds only if each client is always served by its own local replica.
     given: (conditions) =>
       conditions.service.mode === 'ap' &&
@@ -253,71 +237,44 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
       !conditions.faults.has('crash') &&
       noSkew(conditions),
     kept: ownWritesStayed,
-  },
-  {
-    name: 'refused-had-no-effect',
-    protocol: 'dynamo',
-    kind: 'safety',
-    given: noResends,
-    kept: refusedHadNoEffect,
-  },
-  {
-    name: 'changes-happen-once',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
+  safety('changes-happen-once', {
     // Without Paxos, deduplication state is lost in a crash and is not shared between coordinators.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),
     kept: tookEffectOnce,
-  },
-  {
-    name: 'no-older-than-told',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('no-older-than-told', {
     // Exclude clock drift, because a slow clock underestimates staleness. Clock offsets are harmless.
     given: (conditions) =>
       dynamoSettings(conditions).age === true &&
       conditions.scenario.hosts.every(({ clockDrift = 0 }) => clockDrift === 0),
     kept: withinReportedStaleness,
-  },
-  {
-    name: 'same-knowledge-same-answer',
-    protocol: 'dynamo',
-    kind: 'safety',
+  }),
+  safety('same-knowledge-same-answer', {
     merging: true,
     given: () => true,
     kept: ({ simulation }) => !simulation.measures().unlike,
-  },
-  {
-    name: 'nothing-lost',
-    protocol: 'dynamo',
-    kind: 'liveness',
+  }),
+  liveness('nothing-lost', {
     given: (conditions) => mergesAny(conditions.service.settings) && repairs(conditions),
     kept: ({ simulation }) => missingIn(simulation) === 0,
-  },
-  {
-    name: 'copies-agree',
-    protocol: 'dynamo',
-    kind: 'liveness',
+  }),
+  liveness('copies-agree', {
     given: repairs,
     afterSwitch: true,
     kept: ({ simulation }) => simulation.measures().convergedAt !== null,
-  },
-  {
-    name: 'hints-drain',
-    protocol: 'dynamo',
-    kind: 'liveness',
+  }),
+  liveness('hints-drain', {
     given: (conditions) => dynamoSettings(conditions).hintedHandoff !== false,
     afterSwitch: true,
     kept: ({ simulation }) => simulation.measures().hints.length === 0,
-  },
-  {
-    name: 'answers-again',
-    protocol: 'dynamo',
-    kind: 'liveness',
+  }),
+  liveness('answers-again', {
     given: canBeMet,
     afterSwitch: true,
     kept: answeredAfterRecovery,
-  },
+  }),
 ];

@@ -3,7 +3,7 @@ import type { ClientId, Key, OperationId } from '../../model.ts';
 import type { RaftEntry } from '../../protocol/raft/log.ts';
 import { DRIFT_BOUND } from '../../protocol/raft/settings.ts';
 import type { RaftState } from '../../protocol/raft/state.ts';
-import { answeredAfterRecovery } from '../property.ts';
+import { answeredAfterRecovery, propertiesFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 import type { RaftInvariantName } from './invariants.ts';
 
@@ -110,35 +110,28 @@ const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
   const within = scenario.hosts.every(({ clockDrift = 0 }) => Math.abs(clockDrift) <= driftBound);
   return reads !== 'lease' || within;
 };
+const { safety, liveness } = propertiesFor('raft');
+
 export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
   invariant('election-safety', 'Election Safety'),
   invariant('leader-append-only', 'Leader Append-Only'),
   invariant('log-matching', 'Log Matching'),
   invariant('leader-completeness', 'Leader Completeness'),
   invariant('state-machine-safety', 'State Machine Safety'),
-  {
-    name: 'linearizable',
-    protocol: 'raft',
-    kind: 'safety',
+  safety('linearizable', {
     given: leasesHold,
     afterSwitch: true,
     // Checks only the operations since the last switch of protocol.
     kept: ({ simulation }) => simulation.measures().underRule === 'ok',
-  },
-  { name: 'exactly-once', protocol: 'raft', kind: 'safety', given: always, kept: appliedOnce },
-  {
-    name: 'elects-and-commits',
-    protocol: 'raft',
-    kind: 'liveness',
+  }),
+  safety('exactly-once', { given: always, kept: appliedOnce }),
+  liveness('elects-and-commits', {
     given: disksKeepUp,
     afterSwitch: true,
     kept: answeredAfterRecovery,
-  },
-  {
-    name: 'members-change',
-    protocol: 'raft',
-    kind: 'liveness',
+  }),
+  liveness('members-change', {
     given: (conditions) => conditions.faults.has('members') && disksKeepUp(conditions),
     kept: membershipChangeCompleted,
-  },
+  }),
 ];
