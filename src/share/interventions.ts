@@ -52,6 +52,8 @@ export function packInterventions(
 function pack(intervention: Intervention, scenario: Scenario): number[] {
   const fibreAt = (id: string): number => scenario.fibres.findIndex((fibre) => fibre.id === id);
   const hostAt = (id: string): number => scenario.hosts.findIndex((host) => host.id === id);
+  const clientAt = (id: string): number => scenario.clients.findIndex((client) => client.id === id);
+  const serviceAt = (id: string): number => Object.keys(scenario.services).indexOf(id);
   switch (intervention.kind) {
     case 'cut': {
       const { fibres, where } = intervention;
@@ -79,32 +81,26 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
       const { fibres, duration } = intervention;
       return [16, fibres.length, ...fibres.map(fibreAt), duration];
     }
-    case 'move': {
-      const client = scenario.clients.findIndex(({ id }) => id === intervention.client);
-      return [17, client, hostAt(intervention.host)];
-    }
+    case 'move':
+      return [17, clientAt(intervention.client), hostAt(intervention.host)];
     case 'members': {
       const { service, hosts } = intervention;
-      const services = Object.keys(scenario.services);
-      return [18, services.indexOf(service), hosts.length, ...hosts.map(hostAt)];
+      return [18, serviceAt(service), hosts.length, ...hosts.map(hostAt)];
     }
     case 'takeover':
     case 'transfer': {
       const { kind, service, host, hosts = [] } = intervention;
       const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
-      const where = [Object.keys(scenario.services).indexOf(service), hostAt(host)];
+      const where = [serviceAt(service), hostAt(host)];
       return [kind === 'takeover' ? 24 : 25, ...where, delay, hosts.length, ...hosts.map(hostAt)];
     }
-    case 'switch': {
-      const { service, mode } = intervention;
-      return [19, Object.keys(scenario.services).indexOf(service), MODES.indexOf(mode)];
-    }
+    case 'switch':
+      return [19, serviceAt(intervention.service), MODES.indexOf(intervention.mode)];
     case 'message':
       return packMessage(intervention, scenario, hostAt);
     case 'answer': {
       const { client, tells } = intervention;
-      const position = scenario.clients.findIndex(({ id }) => id === client);
-      return tells === undefined ? [23, position, 0] : [23, position, 1, tells];
+      return [23, clientAt(client), ...(tells === undefined ? [0] : [1, tells])];
     }
     case 'invoke':
       return packInvoke(intervention, scenario);
@@ -256,37 +252,24 @@ class Reader {
 }
 
 function unpack(code: number, at: number, reader: Reader, scenario: Scenario): Intervention | null {
+  const { fibres, hosts, clients } = scenario;
   switch (code) {
     case 0:
-      return { kind: 'cut', at, fibres: reader.idsOf(scenario.fibres) };
-    case 1: {
-      const fibres = reader.idsOf(scenario.fibres);
-      return { kind: 'cut', at, fibres, where: reader.many(fibres.length) };
-    }
     case 2:
-      return { kind: 'heal', at, fibres: reader.idsOf(scenario.fibres) };
+      return { kind: code === 0 ? 'cut' : 'heal', at, fibres: reader.idsOf(fibres) };
+    case 1: {
+      const cut = reader.idsOf(fibres);
+      return { kind: 'cut', at, fibres: cut, where: reader.many(cut.length) };
+    }
     case 3:
-      return { kind: 'crash', at, host: reader.idOf(scenario.hosts) };
     case 4:
-      return { kind: 'restart', at, host: reader.idOf(scenario.hosts) };
+      return { kind: code === 3 ? 'crash' : 'restart', at, host: reader.idOf(hosts) };
     case 5:
     case 6:
     case 7:
     case 21:
-      return invoke(code, at, reader, scenario);
-    default:
-      return unpackFault(code, at, reader, scenario);
-  }
-}
-
-function unpackFault(
-  code: number,
-  at: number,
-  reader: Reader,
-  scenario: Scenario,
-): Intervention | null {
-  const { fibres, hosts, clients } = scenario;
-  switch (code) {
+    case 22:
+      return unpackInvoke(code, at, reader, scenario);
     case 8:
     case 9:
     case 10:
@@ -329,8 +312,7 @@ function unpackFault(
     }
     case 20:
       return unpackMessage(at, reader, scenario);
-    case 22:
-      return unpackAct(at, reader, scenario);
+
     case 23: {
       const client = reader.idOf(clients);
       const [tells, ...more] = reader.many(reader.next());
@@ -352,11 +334,9 @@ function unpackLeader(
   scenario: Scenario,
 ): Intervention | null {
   const service = Object.keys(scenario.services)[reader.next()];
-  const [host, delay, hosts] = [
-    reader.idOf(scenario.hosts),
-    reader.next(),
-    reader.idsOf(scenario.hosts),
-  ];
+  const host = reader.idOf(scenario.hosts);
+  const delay = reader.next();
+  const hosts = reader.idsOf(scenario.hosts);
   if (service === undefined) return null;
   const fields = { at, service, host, ...(hosts.length > 0 && { hosts }) };
   if (code === 25) return delay === 0 ? { kind: 'transfer', ...fields } : null;
@@ -387,11 +367,22 @@ function unpackMessage(at: number, reader: Reader, scenario: Scenario): Interven
   return { kind: 'message', at, deed, message, ...(duration > 0 && { duration }) };
 }
 
-function unpackAct(at: number, reader: Reader, scenario: Scenario): Intervention | null {
+function unpackInvoke(
+  code: number,
+  at: number,
+  reader: Reader,
+  scenario: Scenario,
+): Intervention | null {
   const position = reader.next();
-  const client = scenario.clients[position];
+  const client = scenario.clients[position]?.id;
   const key = keysOf(scenario, position)[reader.next()];
   if (client === undefined || key === undefined) return null;
+  const invoke = (act: ClientRequest): Intervention => ({ kind: 'invoke', at, client, act });
+  if (code === 5) return invoke({ kind: 'check', key });
+  if (code !== 22) {
+    const kind = code === 6 ? 'pay' : code === 7 ? 'add' : 'set';
+    return invoke({ kind: 'change', key, change: { kind, amount: reader.next() } });
+  }
   const form = actsAt(scenario, position, key)[reader.next()];
   if (form === undefined) return null;
   const fields = form.fields.map(({ name, is }) => [
@@ -399,22 +390,5 @@ function unpackAct(at: number, reader: Reader, scenario: Scenario): Intervention
     is === 'text' || is === 'key' ? reader.text() : reader.next(),
   ]);
   const change = { kind: 'act' as const, name: form.name, fields: Object.fromEntries(fields) };
-  return { kind: 'invoke', at, client: client.id, act: { kind: 'change', key, change } };
-}
-
-function invoke(
-  code: 5 | 6 | 7 | 21,
-  at: number,
-  reader: Reader,
-  scenario: Scenario,
-): Intervention | null {
-  const position = reader.next();
-  const client = scenario.clients[position];
-  const key = keysOf(scenario, position)[reader.next()];
-  if (client === undefined || key === undefined) return null;
-  if (code === 5) return { kind: 'invoke', at, client: client.id, act: { kind: 'check', key } };
-  const amount = reader.next();
-  const kind = code === 6 ? 'pay' : code === 7 ? 'add' : 'set';
-  const act: ClientRequest = { kind: 'change', key, change: { kind, amount } };
-  return { kind: 'invoke', at, client: client.id, act };
+  return invoke({ kind: 'change', key, change });
 }

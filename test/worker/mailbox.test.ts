@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/client/client.ts';
+import { IGNORE_ALL } from '../../src/worker/client/listener.ts';
 import type { EngineListener } from '../../src/worker/client/listener.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
 import type {
@@ -211,19 +212,7 @@ describe('the engine client while the worker is fetching', () => {
     const line = wire();
     let lines = 0;
     const failures: string[] = [];
-    const heard: EngineListener = {
-      onLoaded: NOTHING,
-      onFrame: NOTHING,
-      onSlice: NOTHING,
-      onFeed: NOTHING,
-      onInside: NOTHING,
-      onFound: NOTHING,
-      onIntervened: NOTHING,
-      onReached: NOTHING,
-      onReplaced: NOTHING,
-      onRunFailed: (_, why) => failures.push(why),
-      onTrouble: NOTHING,
-    };
+    const heard: EngineListener = { ...IGNORE_ALL, onRunFailed: (_, why) => failures.push(why) };
     const page = new EngineClient((hear) => {
       lines++;
       const post = openMailbox({

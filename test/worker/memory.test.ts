@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/client/client.ts';
-import type { EngineListener } from '../../src/worker/client/listener.ts';
+import { IGNORE_ALL } from '../../src/worker/client/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import { NUMBERS } from '../../src/worker/shared/packed.ts';
@@ -17,11 +17,6 @@ const RUN = runOf({
   settings: crowd(20),
   interventions: [{ kind: 'cut', at: ms(2000), fibres: ISLAND }],
 });
-
-const DEAF = {
-  onReached: () => undefined,
-  onReplaced: () => undefined,
-} as unknown as EngineListener;
 
 const sliceAt = (time: number, run = RUN) => takeSlice(simulated(run, time), run);
 
@@ -94,7 +89,7 @@ test('the worker timeout grows with the size of the history', () => {
     hearers.push(hear);
     return { post: () => undefined, close: () => undefined };
   };
-  const client = new EngineClient(openChannel, DEAF);
+  const client = new EngineClient(openChannel, IGNORE_ALL);
   client.load(checkpointAt(RUN));
   hearers[0]?.({
     type: 'reached',

@@ -1,6 +1,7 @@
 import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { EngineClient } from '../../worker/client/client.ts';
+import { IGNORE_ALL } from '../../worker/client/listener.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
@@ -16,8 +17,6 @@ import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
-
-const ignore = (): void => undefined;
 
 export class PrefetchedRun {
   client: EngineClient;
@@ -35,6 +34,7 @@ export class PrefetchedRun {
   private sinceCaughtUpMs = Infinity;
 
   private readonly listener: EngineListener = {
+    ...IGNORE_ALL,
     onLoaded: (scenario) => {
       this.picture = { scenario };
     },
@@ -55,11 +55,6 @@ export class PrefetchedRun {
     },
     onRunFailed: (_, why) => (this.trouble = why),
     onTrouble: () => (this.trouble = 'broke'),
-    onReached: ignore,
-    onFeed: ignore,
-    onInside: ignore,
-    onIntervened: ignore,
-    onFound: ignore,
   };
 
   constructor(openChannel: OpenChannel) {

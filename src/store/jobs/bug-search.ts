@@ -12,6 +12,8 @@ import type { OpenTrial } from '../../worker/batch/client.ts';
 import type { BugSearchResult, FromTrial } from '../../worker/batch/messages.ts';
 import type { App } from '../state/app.ts';
 import type { InjectedBugName } from '../run/bugs.ts';
+import { perApp } from '../state/per-app.ts';
+import { startTrial } from './trial.ts';
 
 export type { BugSearchResult } from '../../worker/batch/messages.ts';
 
@@ -89,8 +91,6 @@ export function createBugSearch(app: App, open: OpenTrial): BugSearch {
     end({ mistake: bug });
     const from = next.get(bug) ?? 1;
     const onMessage = (message: FromTrial): void => {
-      // Ignore messages that arrive after the search was cancelled.
-      if (store.getState().mistake !== bug) return;
       if (message.kind === 'none') end({ failed: 'none' });
       else if (message.kind === 'caught') {
         next.set(bug, message.caught.seed + 1);
@@ -99,21 +99,10 @@ export function createBugSearch(app: App, open: OpenTrial): BugSearch {
         store.setState({ runs: message.runs, broken: message.kind === 'broken' });
     };
     const died = (): void => end({ failed: 'broke' });
-    try {
-      close = open({ kind: 'hunt', mistake: bug, from }, onMessage, died);
-    } catch {
-      // The browser could not start a worker.
-      died();
-    }
+    close = startTrial(open, { kind: 'hunt', mistake: bug, from }, onMessage, died);
   };
 
   return { store, begin, stop: () => end({}) };
 }
 
-const searches = new WeakMap<App, BugSearch>();
-
-export function bugSearchOf(app: App, open = openTrial): BugSearch {
-  let search = searches.get(app);
-  if (!search) searches.set(app, (search = createBugSearch(app, open)));
-  return search;
-}
+export const bugSearchOf = perApp((app, open: OpenTrial = openTrial) => createBugSearch(app, open));

@@ -26,6 +26,7 @@ import { REACH } from '../../worker/space-time/time.ts';
 import type { App } from '../state/app.ts';
 import { hasSameScenario } from '../compare/sync-run.ts';
 import type { State } from '../state/state.ts';
+import { perApp } from '../state/per-app.ts';
 
 export type * from '../../worker/space-time/messages.ts';
 
@@ -266,8 +267,8 @@ class DiagramRequester {
 
 function createDiagramStore(
   app: App,
-  openChannel: OpenDiagramWorker,
-  wallMs: () => number,
+  openChannel = openDiagramWorker,
+  wallMs = (): number => performance.now(),
 ): DiagramStore {
   const store = createStore<DiagramStoreState>(() => ({
     ...FRESH,
@@ -308,8 +309,6 @@ function createDiagramStore(
   };
 }
 
-const diagrams = new WeakMap<App, DiagramStore>();
-
 /** Time shown after a violation, to include its effects. */
 const AFTERWARDS: Micros = 100_000;
 
@@ -328,12 +327,4 @@ export function focusDiagramOn(app: App, violation: FoundViolation | null): void
   set({ chosen: { kind: 'operation', id: blame }, end: time + AFTERWARDS, guests });
 }
 
-export function diagramStoreOf(
-  app: App,
-  openChannel = openDiagramWorker,
-  wallMs = (): number => performance.now(),
-): DiagramStore {
-  let diagram = diagrams.get(app);
-  if (!diagram) diagrams.set(app, (diagram = createDiagramStore(app, openChannel, wallMs)));
-  return diagram;
-}
+export const diagramStoreOf = perApp(createDiagramStore);

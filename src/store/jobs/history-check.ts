@@ -18,6 +18,7 @@ import type {
 } from '../../worker/check/messages.ts';
 import type { App } from '../state/app.ts';
 import { CheckerSlot } from './checker-slot.ts';
+import { perApp } from '../state/per-app.ts';
 
 export type {
   Explanation,
@@ -205,8 +206,6 @@ function replaced(
   };
 }
 
-const checks = new WeakMap<App, HistoryCheck>();
-
 const BEGINNING = 4096;
 
 /** Handles a file dropped on the page: opens a scenario, case study or run, and checks anything else as a history. */
@@ -223,8 +222,4 @@ export async function openDroppedFile(app: App, file: File): Promise<void> {
   app.actions.openPanel('histories');
 }
 
-export function historyCheckOf(app: App, open = openJudge): HistoryCheck {
-  let judge = checks.get(app);
-  if (!judge) checks.set(app, (judge = createHistoryCheck(open)));
-  return judge;
-}
+export const historyCheckOf = perApp((_, open: OpenJudge = openJudge) => createHistoryCheck(open));

@@ -10,7 +10,9 @@ import type {
 } from '../../engine/index.ts';
 import { openTrial } from '../../worker/batch/client.ts';
 import type { OpenTrial } from '../../worker/batch/client.ts';
-import type { App } from '../state/app.ts';
+import { perApp } from '../state/per-app.ts';
+import { startTrial } from './trial.ts';
+import type { FromTrial } from '../../worker/batch/messages.ts';
 
 export const CUSTOM_EXPERIMENT = 'own';
 
@@ -57,26 +59,13 @@ export function createLaboratory(open: OpenTrial): Laboratory {
     };
     report({ runs: 0, measured: [] });
     store.setState({ now: id, broke: false });
-    let wanted = true;
-    try {
-      const end = open(
-        { kind: 'measure', experiment },
-        (message) => {
-          if (!wanted || message.kind !== 'measured') return;
-          const { runs, measured, over } = message;
-          report({ runs, measured });
-          if (over) stop();
-        },
-        died,
-      );
-      close = () => {
-        wanted = false;
-        end();
-      };
-    } catch {
-      // The browser could not start a worker.
-      died();
-    }
+    const hear = (message: FromTrial): void => {
+      if (message.kind !== 'measured') return;
+      const { runs, measured, over } = message;
+      report({ runs, measured });
+      if (over) stop();
+    };
+    close = startTrial(open, { kind: 'measure', experiment }, hear, died);
   };
   return { store, measure, stop };
 }
@@ -91,10 +80,4 @@ export function fitting(
   return { n: count('fits'), of: published.length, open: count('open') };
 }
 
-const laboratories = new WeakMap<App, Laboratory>();
-
-export function laboratoryOf(app: App, open = openTrial): Laboratory {
-  let laboratory = laboratories.get(app);
-  if (!laboratory) laboratories.set(app, (laboratory = createLaboratory(open)));
-  return laboratory;
-}
+export const laboratoryOf = perApp((_, open: OpenTrial = openTrial) => createLaboratory(open));

@@ -12,6 +12,7 @@ import type { Frame } from '../../worker/shared/frame.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
+import { IGNORE_ALL } from '../../worker/client/listener.ts';
 
 export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
   Pick<Frame, 'time' | 'replicas'>;
@@ -44,9 +45,9 @@ export function preview(
     clearInterval(timer);
     client.close();
   };
-  const nothing = (): void => undefined;
+
   const client = new EngineClient(openChannel, {
-    onLoaded: nothing,
+    ...IGNORE_ALL,
     onSlice: (now) => {
       slice = now;
     },
@@ -55,12 +56,6 @@ export function preview(
       if (still) end();
       else time = at + EVERY_MS * 1000 * PACE < until ? at + EVERY_MS * 1000 * PACE : from;
     },
-    onFeed: nothing,
-    onInside: nothing,
-    onIntervened: nothing,
-    onReached: nothing,
-    onFound: nothing,
-    onReplaced: nothing,
     // On failure just stop: the sites and links remain as a static picture.
     onRunFailed: end,
     onTrouble: end,

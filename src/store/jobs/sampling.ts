@@ -2,7 +2,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { openTrial } from '../../worker/batch/client.ts';
-import type { Sample, Sampled } from '../../worker/batch/messages.ts';
+import type { Sample, Sampled, FromTrial } from '../../worker/batch/messages.ts';
+import { startTrial } from './trial.ts';
 
 export type { Sample, Sampled };
 
@@ -31,26 +32,13 @@ export function createSampling(samples: readonly Sample[], open = openTrial): Sa
     const left = samples.slice(store.getState().results.length);
     end(left.length === 0 ? 'done' : 'running');
     if (left.length === 0) return;
-    // A closed worker's last message may still arrive.
-    let isOpen = true;
-    try {
-      const closeWorker = open(
-        { kind: 'sample', samples: left },
-        (message) => {
-          if (!isOpen || message.kind !== 'sampled') return;
-          const results = [...store.getState().results, message.values];
-          store.setState({ results });
-          if (results.length === samples.length) end('done');
-        },
-        () => isOpen && end('failed'),
-      );
-      close = () => {
-        isOpen = false;
-        closeWorker();
-      };
-    } catch {
-      end('failed');
-    }
+    const hear = (message: FromTrial): void => {
+      if (message.kind !== 'sampled') return;
+      const results = [...store.getState().results, message.values];
+      store.setState({ results });
+      if (results.length === samples.length) end('done');
+    };
+    close = startTrial(open, { kind: 'sample', samples: left }, hear, () => end('failed'));
   };
   return { store, start, stop: () => void (close && end('stopped')) };
 }

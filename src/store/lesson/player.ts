@@ -18,6 +18,7 @@ import { inquire } from './questions.ts';
 import { referee } from './referee.ts';
 import { NUMBERED, builtInLesson, closingPanel, stopsOf } from './talks.ts';
 import type { Stop } from './talks.ts';
+import { perApp } from '../state/per-app.ts';
 
 function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
   if (typeof of !== 'string') return parseLesson(of);
@@ -364,10 +365,4 @@ export class Player {
   }
 }
 
-const players = new WeakMap<App, Player>();
-
-export function playerOf(app: App, open = openExaminer): Player {
-  let player = players.get(app);
-  if (!player) players.set(app, (player = new Player(app, open)));
-  return player;
-}
+export const playerOf = perApp((app, open: OpenExaminer = openExaminer) => new Player(app, open));

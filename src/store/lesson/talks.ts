@@ -3,7 +3,6 @@ import { LESSONS } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
 
 export const TALKS = [10, 20, 45] as const;
-export type Talk = (typeof TALKS)[number];
 
 export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);

@@ -6,7 +6,6 @@ import { CURTAIN, OPENING_SCENARIO } from '../run/first-run.ts';
 import {
   REWIND_MS,
   openingPrompt,
-  holdsAt,
   nudgeOf,
   reduceOpening,
   currentOpeningStep,
@@ -152,9 +151,5 @@ export class Director {
       canUndo === next.canUndo &&
       JSON.stringify(facts) === JSON.stringify(next.facts);
     if (!same) this.store.setState(next);
-  }
-
-  get holding(): boolean {
-    return this.opening !== null && holdsAt(this.opening, this.session.playhead);
   }
 }

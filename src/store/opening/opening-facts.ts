@@ -2,7 +2,7 @@
  * Facts about the guided intro's run so far, read from run summaries. The narration is chosen from these, so it
  * stays true for any run. Operations are identified by their client and order.
  */
-import type { OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
+import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OperationFact, OpeningFacts } from '../state/state.ts';
 
@@ -104,7 +104,7 @@ export function updateOpeningFacts(
   }
   const contradiction = slice.violations[0] ?? null;
   const lost = slice.lostWrites[0];
-  const lostRecord = lost && recordOf(slice, lost.version);
+  const lostRecord = lost && slice.operations.find(({ id }) => id === lost.version);
   return {
     ...facts,
     ashaAgain: fact(asha[1]),
@@ -113,8 +113,4 @@ export function updateOpeningFacts(
     settled: slice.agree && slice.groups.length < 2 ? commonValue(signs) : null,
     lost: fact(lostRecord),
   };
-}
-
-function recordOf(slice: RunSummary, id: OperationId): OperationRecord | undefined {
-  return slice.operations.find((record) => record.id === id);
 }

@@ -34,6 +34,8 @@ export interface OpeningScriptStep {
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
 }
 
+const isOver = (fact: OpeningFacts['first']): boolean => fact !== null && fact.outcome !== null;
+
 function pay(client: string, amount: number): UntimedIntervention {
   return {
     kind: 'invoke',
@@ -48,13 +50,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
   { id: 'hello', asked: null, plays: 0, reads: 900 },
   // Start an animation before the first sentence is read, so that the page does not look frozen.
   { id: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
-  {
-    id: 'agree',
-    asked: null,
-    plays: ms(210),
-    reads: 0,
-    until: ({ first }) => first !== null && first.outcome !== null,
-  },
+  { id: 'agree', asked: null, plays: ms(210), reads: 0, until: ({ first }) => isOver(first) },
   {
     id: 'agree',
     asked: null,
@@ -62,7 +58,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     plays: ms(150),
     // A short reading time, because the caption's first two sentences were already visible during the payment.
     reads: 1500,
-    until: ({ check }) => check !== null && check.outcome !== null,
+    until: ({ check }) => isOver(check),
   },
   { id: 'cut', asked: 'cut', plays: 0, reads: 0 },
   {
@@ -73,13 +69,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     until: (_, slice) => slice.groups.length > 1,
   },
   { id: 'ask', asked: 'pay', plays: 0, reads: 0 },
-  {
-    id: 'refused',
-    asked: null,
-    plays: ms(100),
-    reads: 0,
-    until: ({ asha }) => asha !== null && asha.outcome !== null,
-  },
+  { id: 'refused', asked: null, plays: ms(100), reads: 0, until: ({ asha }) => isOver(asha) },
   { id: 'refused', asked: null, plays: 0, reads: 2000 },
   {
     id: 'refused',
@@ -87,7 +77,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     act: pay('ravi', RAVI_AMOUNT),
     plays: ms(300),
     reads: 4000,
-    until: ({ ravi }) => ravi !== null && ravi.outcome !== null,
+    until: ({ ravi }) => isOver(ravi),
   },
   { id: 'rule', asked: 'rule', plays: 0, reads: 0 },
   {
@@ -95,11 +85,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     plays: 'same-moment',
     reads: 500,
-    until: ({ ashaAgain, raviAgain }) =>
-      ashaAgain !== null &&
-      ashaAgain.outcome !== null &&
-      raviAgain !== null &&
-      raviAgain.outcome !== null,
+    until: ({ ashaAgain, raviAgain }) => isOver(ashaAgain) && isOver(raviAgain),
   },
   {
     id: 'verdict',

@@ -147,10 +147,8 @@ export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): bo
     scenario.clients.find(({ id }) => id === client)?.host ?? '';
   const groups = groupsOf(scenario, fibres, 'cp');
   const [small, large] = groups;
+  if (!small || !large || groups.length > 2) return false;
   return (
-    groups.length === 2 &&
-    small !== undefined &&
-    large !== undefined &&
     small.copies * 2 < small.of &&
     small.copies === 2 &&
     small.hosts.includes(host('asha')) &&
@@ -251,11 +249,10 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
         : { opening, effects: [] };
     }
     case 'pay':
-      return reduceOpening(opening, { kind: 'pay' }, context);
     case 'rule':
-      return changeMode(opening, context.playhead);
     case 'repair':
-      return afterGesture(opening, context.playhead, { kind: 'repair-all' });
+      return reduceOpening(opening, { kind: stage.asked }, context);
+
     case null:
       return skipAhead(opening, context);
     case 'next':

@@ -25,3 +25,20 @@ export interface EngineListener {
   /** Called if workers are unavailable or keep crashing. */
   readonly onTrouble: (kind: 'noWorker' | 'crashed', detail: string) => void;
 }
+
+const ignore = (): void => undefined;
+
+/** For a listener to spread, and then override what it needs. */
+export const IGNORE_ALL: EngineListener = {
+  onLoaded: ignore,
+  onFrame: ignore,
+  onSlice: ignore,
+  onFeed: ignore,
+  onInside: ignore,
+  onIntervened: ignore,
+  onReached: ignore,
+  onFound: ignore,
+  onReplaced: ignore,
+  onRunFailed: ignore,
+  onTrouble: ignore,
+};

@@ -1,0 +1,23 @@
+import type { OpenTrial } from '../../worker/batch/client.ts';
+
+/**
+ * Starts a batch worker and returns a function that closes it, after which nothing is heard: a closed worker's last
+ * message may still arrive. If the browser cannot start a worker, calls `died` and returns null.
+ */
+export function startTrial(open: OpenTrial, ...[question, hear, died]: Parameters<OpenTrial>) {
+  let isOpen = true;
+  try {
+    const close = open(
+      question,
+      (message) => isOpen && hear(message),
+      () => isOpen && died(),
+    );
+    return (): void => {
+      isOpen = false;
+      close();
+    };
+  } catch {
+    died();
+    return null;
+  }
+}
