@@ -73,7 +73,7 @@ export const hiLatn: OperateMessages = {
     broken: (p) => `Yeh guarantee tooti: ${p.names}.`,
     notPromised: (p) => `Yeh nahi nibha, aur yeh mode iska vaada bhi nahi karta: ${p.names}.`,
     overlap: (p) =>
-      `Poore run mein ${count(p.violations)} violation, ${count(p.staleReads)} stale read aur ${count(p.lostWrites)} lost write hain. Ek hi request inmein se kai mein aa sakti hai. Table use ek hi baar ginta hai: pehle lost write ya stale read mein, warna violation mein.`,
+      `Poore run mein ${count(p.violations)} violation, ${count(p.staleReads)} stale read aur ${count(p.lostWrites)} lost write hain. Ek hi request inmein se kai mein aa sakti hai. Table usko ek hi baar ginta hai: pehle lost write ya stale read mein, warna violation mein.`,
     why: 'Kyon hua',
     whyHeads: ['Wajah', 'Requests', 'Saboot'],
     total: 'Kul',
