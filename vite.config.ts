@@ -39,7 +39,7 @@ const config: ViteUserConfig = {
     // Generous because tests bound work, not time, and must pass on a busy machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    // The default leaves one core idle, which is half of a two-core machine.
+    // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     // Keeps transformed modules on disk, since transforming them takes longer than most test files.
     experimental: { fsModuleCache: true },

@@ -29,7 +29,7 @@ const VITEST = {
   fuzz: { paths: ['test/fuzz/'] },
   cli: { paths: ['test/cli/'] },
   manual: { paths: ['test/docs/'] },
-  // Catch-all, including folders added later.
+  // Catch-all part for all other tests, including folders added later.
   rest: { paths: ['test/'] },
 };
 

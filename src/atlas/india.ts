@@ -41,17 +41,14 @@ type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
 export interface CityDrawing {
   readonly sign: Shapes<SignSpot>;
-  /** Direction in which the city's racks fan out, in degrees anticlockwise from east. */
+  /** Direction in which the city's hosts fan out on the map, in degrees anticlockwise from east. */
   readonly fan: Shapes<number>;
   readonly pin: Shapes<{ readonly dx: number; readonly dy: number }>;
 }
 
 const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
 
-/**
- * Picks one value for wide screens and another for phone screens, where the page's buttons cover the map's
- * south-east corner.
- */
+/** Picks one layout value for wide screens and another for phone screens. */
 const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone });
 
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
@@ -71,7 +68,7 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
     pin: onPhones({ dx: -2.6, dy: 0.4 }, { dx: 2.4, dy: -2.4 }),
   },
   hyderabad: {
-    // To the west, a wide label would cover the cable to Mumbai.
+    // On wide screens the value label goes east: to the west it would cover the link to Mumbai.
     sign: onPhones({ side: 'east', dx: 0.6, dy: 0.6 }, { side: 'west', dx: 0, dy: 0 }),
     fan: always(270),
     pin: always({ dx: 2.15, dy: -1.55 }),

@@ -21,7 +21,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** Hosts on this landmass. A landmass without hosts takes those of the landmass whose id is in `follows`. */
+  /** The hosts on this landmass. If it has none, `follows` names the landmass whose hosts it uses. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -67,7 +67,7 @@ export interface MapAtlas {
   /** Layout overrides for phones (`phone`) and for short, wide viewports (`low`). */
   readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'racks' | 'clients'>>;
   readonly low?: MapAtlas['phone'];
-  /** Start position of the sea's label. */
+  /** Where the label with the sea's name starts on the map. */
   readonly sea?: LonLat;
 }
 

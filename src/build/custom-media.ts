@@ -7,7 +7,7 @@ export function customMedia(queries: Readonly<Record<string, string>>) {
     rule.params = rule.params.replaceAll(/\(--([\w-]+)\)/g, (use, name: string) => {
       const query = queries[name];
       if (query === undefined) throw new Error(`Unknown breakpoint ${use}`);
-      // `and` would bind to the last query of the list only.
+      // Reject a comma-separated query combined with other conditions: `and` would bind only to its last part.
       if (query.includes(',') && rule.params !== use) throw new Error(`${use} must stand alone`);
       return query;
     });

@@ -9,7 +9,10 @@ import type { Plugin } from 'vite';
 /** Markup shown before any script runs, prerendered from the app's own components. */
 interface FirstFrameModule {
   firstFrame(): string;
-  /** Markup of the map's outlines, which the live page still refers to after it has replaced the prerendered frame. */
+  /**
+   * Markup of the map's outlines. Kept apart from `firstFrame`, because it must stay in the page after React has
+   * replaced that markup.
+   */
   outlines(): string;
   readonly head: {
     readonly title: string;
@@ -58,7 +61,8 @@ export function firstFramePlugin(): Plugin {
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // A disabled link is never fetched, but tells lazy-loaded chunks that these styles are present.
+          // Keep the link but disable it: the browser does not fetch it, and lazy-loaded chunks see it and do not load
+          // the inlined styles again.
           page = page.replace(link, '<link disabled$1>');
           styles += String(file.source);
           delete bundle?.[file.fileName];

@@ -28,7 +28,7 @@ export function offline(): Plugin {
       order: 'post',
       sequential: true,
       handler: () => {
-        // A failed build writes nothing, and an error here would hide its cause.
+        // Skip if the build failed and wrote no files: an error thrown here would hide the real cause.
         if (!existsSync(join(folder, WORKER))) return;
         const names = readdirSync(folder, { recursive: true, withFileTypes: true })
           .filter((entry) => entry.isFile())

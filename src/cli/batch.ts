@@ -24,10 +24,7 @@ export interface BatchReport {
   readonly asShipped?: true;
 }
 
-/**
- * A warning that some runs of a batch skipped requests or hit a key's size limit: details from the first affected
- * seed, and the number of affected runs.
- */
+/** A warning that some runs skipped requests or hit a key's size limit. Its details come from the first affected run. */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;
@@ -87,8 +84,7 @@ function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: num
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Do not average the failure counts in `reasons`: a run without a given reason has no entry for it, so it
-    // would be left out of the mean instead of counting as 0.
+    // Leave out `reasons` (failure counts by reason): zero counts are absent, so their means would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),

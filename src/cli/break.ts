@@ -1,4 +1,4 @@
-/** `swarm --scenario`: searches one given system for the fewest faults that harm it. */
+/** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
 import { BREAK_RUNS, GOALS } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { findingLines } from '../report/operate/wording.ts';
@@ -67,7 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Enough cuts silence any consistent system, so an outage is a failure only if it was asked for.
+  // Finding an outage fails the command only if nothing else was searched for: enough link cuts make any consistent
+  // system unavailable.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

@@ -1,4 +1,4 @@
-/** The run that a command's argument and options describe, and the printing of its warnings. */
+/** Builds the run described by a command's argument and options, and prints its warnings. */
 import {
   AS_SHIPPED,
   STRATEGY,
@@ -29,7 +29,7 @@ export interface ChosenRun {
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // With `--strategy`, leave the mode to the strategy, unless `--mode` is also given.
+  // A strategy (a named alternative configuration) chooses its own consistency mode, unless `--mode` is given too.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -1,4 +1,4 @@
-/** The `decide` command. The exit code is 1 if no level fits. */
+/** The `decide` command recommends a consistency level. Exits with 1 if none qualifies. */
 import { dsvFormat } from 'd3-dsv';
 import {
   DECISION_DATA,
@@ -64,7 +64,7 @@ const OPTIONS = {
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
 const RUNS_MAX = 1000;
 
-/** A name with a comma in it is quoted, as in CSV. */
+/** Splits a comma-separated list. A name that contains a comma is quoted, as in CSV. */
 const listOf = (text: string): string[] =>
   dsvFormat(',')
     .parseRows(text.replace(/,\s+"/g, ',"'))
@@ -112,7 +112,7 @@ async function measured(
   return { plan, cells, runs, recommendation: recommend(plan, cells) };
 }
 
-/** Columns padded to the width that a terminal gives them, where a combining mark takes none. */
+/** Formats rows as aligned columns, padding by terminal width (combining marks have zero width). */
 function aligned(rows: readonly (readonly string[])[]): string {
   const width = (cell: string): number => cell.replace(/\p{Mn}/gu, '').length;
   const widths = rows[0]!.map((_, i) => Math.max(...rows.map((row) => width(row[i]!))));
@@ -199,7 +199,7 @@ export async function decide(
   const { decision, warnings: found } = valueOf(resolveDecision(file));
   const warnings = [...skipped, ...found];
   const sentences = warnings.map((one) => forTerminal(decisionNoteText(text, one)));
-  // Before the runs, which may take minutes.
+  // Print the warnings before starting the simulations, which may take minutes.
   for (const one of sentences) process.stderr.write(`${words.warnings.line({ text: one })}\n`);
   const outcome = await measured(decision, runs, text);
   const load = values.load

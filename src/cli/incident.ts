@@ -1,4 +1,4 @@
-/** `simulate --incident`, and what the other operating commands share with it. */
+/** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
 import { MODES, modeOf, strategyOf } from '../engine/index.ts';
 import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
 import type { Incident, Language } from '../engine/internal.ts';
@@ -18,7 +18,7 @@ import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 
-/** The command line shows ids, which are what its options take. */
+/** Report wording for the CLI. It shows ids instead of display names, because options take ids. */
 export const wordingIn = (language: Language): Wording => ({
   says: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {

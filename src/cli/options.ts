@@ -30,7 +30,7 @@ export interface SimulateOptions {
   readonly trace: string | null;
   readonly printScenario: boolean;
   readonly incident: boolean;
-  /** Print the incident report as a page to print. */
+  /** Output the incident report as a printable HTML page. */
   readonly html: boolean;
   readonly targets: TargetPreset;
   readonly list: boolean;
@@ -84,7 +84,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
 
 type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
 
-/** Other commands that take a scenario pass the options that they share with `simulate`. */
+/** Validates parsed `simulate` options. Other commands that take a scenario reuse it for shared options. */
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   return {
     what: null,
@@ -119,7 +119,7 @@ export const COMMON_OPTIONS = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** The options that change a run, and those that every command has. */
+/** The options that modify a run, plus those common to all commands. */
 export const RUN_OPTIONS = {
   mode: { type: 'string' },
   strategy: { type: 'string' },
@@ -242,8 +242,7 @@ function setting(words: CliWords, text: string): Run['settings'][number] {
 function scalar(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^-?\d+(\.\d+)?(e-?\d+)?$/i.test(text)) return Number(text);
-  // Round to whole microseconds, because a shell script may pass a computed time such as 1/3 ms. Times in scenario
-  // files are not rounded.
+  // Round to whole microseconds, because a shell script may pass a computed time such as 1/3 ms.
   const micros = microsOf(text);
   return micros === null || Number.isInteger(micros) ? text : `${Math.round(micros)} us`;
 }

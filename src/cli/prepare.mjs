@@ -14,8 +14,8 @@ const isGlobal = env.npm_config_global === 'true' || env.npm_config_location ===
 const isNpmClone = basename(root).startsWith('git-clone');
 
 /**
- * True if npm runs `prepare` after installing this repository's own dependencies, in which case no build is
- * needed. Installing from a git URL runs `prepare` twice, and only the first run, in npm's clone, is of this kind.
+ * True if npm runs `prepare` only after installing this repository's own dependencies, in which case no build is
+ * needed.
  */
 const isInstallingOwnDependencies = () =>
   ['ci', 'install'].includes(env.npm_command) &&

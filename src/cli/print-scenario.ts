@@ -9,8 +9,8 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // A strategy is a patch to the original scenario. Omit the strategies from the output if one has already been
-  // applied, or if the user's settings make them invalid.
+  // Strategies are alternative configurations, written as patches to the scenario. Omit them if one is already applied,
+  // or if the user's settings make them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -19,8 +19,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates each invariant's `promisedIn` (the modes that guarantee it) for the run's mode. The run's strategy or
- * settings can change what is guaranteed, and the printed file records only the mode.
+ * Updates each invariant's `promisedIn` (the consistency modes that guarantee it), because the run's settings may have
+ * changed what its mode guarantees.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

@@ -9,7 +9,7 @@ import {
 } from '../i18n/cli/schema.ts';
 
 type Node = Record<string, unknown>;
-/** The latency schema is the only recursive definition. The JSON Schema converter calls it `0`, and we rename it. */
+/** The JSON Schema converter names the recursive latency definition `0`; we rename it to `latency`. */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /** The text of `public/scenario.schema.json`. */

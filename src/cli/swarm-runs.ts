@@ -13,7 +13,7 @@ export interface SwarmResult {
   readonly safetyViolations: number;
   readonly livenessFailures: number;
   readonly wallMs: number;
-  /** The failure with the lowest seed. Its link is shrunk to the fewest faults that violate the same property. */
+  /** The failing run with the lowest seed. Its share link keeps only the faults needed to reproduce the failure. */
   readonly firstFailure: {
     readonly seed: number;
     readonly promise: string;

@@ -29,7 +29,7 @@ const RUNS = 1000;
 /** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
-/** The options about drawn systems, which do not apply to a given one. */
+/** Options that apply only to randomly generated systems, not to one given with `--scenario`. */
 const DRAWING = [
   'protocol',
   'serial',
@@ -77,7 +77,7 @@ export async function swarm(
     );
     return bugTable(bugs, from, runs, json, words);
   }
-  // Use the bug's fault profile, with the bug injected unless `--sound` is given.
+  // Generate the faults suited to the chosen bug. `--sound` keeps those faults but leaves the bug out.
   const injectBug = bug !== undefined && !values.sound;
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);

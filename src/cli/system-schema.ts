@@ -9,8 +9,8 @@ type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
 /**
- * A lazy schema picks a branch by its input, so the converter would see only one branch. These sample inputs reach
- * every branch.
+ * Sample inputs that reach every branch of the `lazy` schemas, which choose a branch by input. Without them, the JSON
+ * Schema would have only one branch.
  */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 

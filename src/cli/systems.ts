@@ -112,8 +112,8 @@ export async function systems(
 }
 
 /**
- * Fallback text for a claim that has no description: the label of the metric it concerns, plus its strategy and
- * variant.
+ * Text for a case study's claim that has no description: its metric's label, plus the configuration in which it is
+ * measured.
  */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],

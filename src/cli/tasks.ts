@@ -1,4 +1,4 @@
-/** Runs the engine's tasks on one worker thread a core. */
+/** Runs the engine's tasks in parallel, with one worker thread per CPU core. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -19,8 +19,8 @@ const open: OpenTaskWorker = (hear, died) => {
 };
 
 /**
- * Resolves to each task's results, in the order of `inputs`, whatever the threads' schedule. On a terminal,
- * `progress` words the number of results so far.
+ * Resolves to each task's results in the order of `inputs`, regardless of thread scheduling. `progress` formats the
+ * number of results so far, for display on a terminal.
  */
 export async function runTasks<Name extends TaskName>(
   name: Name,

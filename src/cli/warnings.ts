@@ -26,8 +26,7 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Only warnings that the scenario has without the CLI options get a file location; those caused by `--set` have
-  // none.
+  // Find the warnings that the scenario has even without CLI options: only those can point to a line in its file.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -58,8 +57,8 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn off `--as-shipped`, so that the read and write levels it supplies are not mistaken for levels that the
-  // scenario sets.
+  // Resolve the scenario without `--as-shipped` (the real systems' defaults), to see only the consistency levels that
+  // the scenario itself sets.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

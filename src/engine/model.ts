@@ -55,8 +55,8 @@ const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
 /**
- * Converts a time to a V8 small integer if it fits. One float-typed value boxes that field in every object of the
- * same shape and spreads to derived values, making messages and records a third larger.
+ * Returns the same time as a V8 small integer if it fits. Otherwise V8 may box it as a float, which makes messages and
+ * records a third larger.
  */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
@@ -124,7 +124,7 @@ export interface Replacement {
   readonly amount: number;
 }
 
-/** A place in a replicated log: the rank of its branch, and an index. */
+/** A position in a replicated log that may fork: the rank of the branch, and the index within it. */
 export type LogPosition = readonly [branch: number, index: number];
 export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
   (a[0] - b[0] || a[1] - b[1]) < 0;
@@ -136,9 +136,9 @@ export interface Request {
   readonly op: Operation;
   /** For a type-specific operation (`act`): the content that the client last saw for the key, if any. */
   readonly shown?: Content;
-  /** For a read: the highest `Reply.position` of the client's session. */
+  /** For a read: the highest log position that the client's session has seen (`Reply.position`). */
   readonly after?: LogPosition;
-  /** For a read: it must not be answered from a replica's local state. */
+  /** Set on a read that must be linearizable, so a replica may not answer it from local state. */
   readonly linearizable?: true;
 }
 
@@ -153,19 +153,19 @@ export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
   | 'no-quorum' // Dynamo: too few replicas were believed alive before sending.
-  | 'too-old' // The replica's data may be older than the staleness bound, or than the client's session.
+  | 'too-old' // The replica's data may be older than the staleness bound allows, or than what the client has already seen.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
   | 'overload' //         A bounded queue was full.
   | 'mismatch' // Compare-and-set found a different version.
   | 'insufficient' // Declined: the balance is too low.
-  | 'partition-limit' // The replica has approved as much as it may without confirmation from the unreachable replicas.
+  | 'partition-limit' // The replica has approved as many payments as it may without confirmation from the unreachable replicas.
   | 'share-limit' // This replica's share of the stock or balance is too small, though the total may be enough.
   | 'size-limit' // The key has reached the simulator's size limit, given in `Reply.limit`.
   | 'returned' // Declined: another service did not do its part, and the request was rolled back.
   | 'unsupported'
   | 'switched' // The service switched mode before it replied.
   | 'breaker-open' // The circuit breaker is open because a required service timed out recently.
-  | 'policy' // A rule of the service's policy makes this replica refuse its clients.
+  | 'policy' // A policy rule active at this replica refuses all client requests.
   | 'replica-down'; // The client's replica was down or refused the connection.
 
 export interface Reply {
@@ -178,9 +178,9 @@ export interface Reply {
   readonly is?: Json;
   /** Upper bound on a read's staleness when the reply was sent. Absent if disabled or unknown. */
   readonly age?: Micros;
-  /** The log position that this reply reflects, if the service keeps sessions. */
+  /** The log position that this reply reflects, if the service provides session guarantees. */
   readonly position?: LogPosition;
-  /** The replicas whose state this reply is based on. Used to find causes; hidden from checkers. */
+  /** The replicas whose state this reply is based on. Used to explain violations; hidden from the checkers. */
   readonly answeredBy: readonly ReplicaId[];
   /** On failure for lack of a quorum: the replicas reached, the total, and the number needed. */
   readonly gathered?: { readonly have: number; readonly of: number; readonly need: number };
@@ -240,15 +240,18 @@ export type Input<T extends ProtocolTypes> =
       readonly order?: number;
     }
   | {
-      /** Makes this replica the leader of `members` without their consent. Acknowledged writes may be lost. */
+      /**
+       * Forced failover: makes this replica the leader of `members` without an election. Acknowledged writes may be
+       * lost.
+       */
       readonly kind: 'takeover';
       readonly now: Micros;
       readonly steady?: Micros;
       /** The new voters, including this replica. */
       readonly members: readonly ReplicaId[];
-      /** How long it takes until the replica serves requests. */
+      /** Delay after the takeover before the new leader serves requests. */
       readonly delay: Micros;
-      /** As for `configure`. */
+      /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order?: number;
       /** The highest epoch that the sender has found at any replica. The new one is above it. */
       readonly after?: number;
@@ -261,9 +264,9 @@ export type Input<T extends ProtocolTypes> =
       readonly now: Micros;
       readonly steady?: Micros;
       readonly to: ReplicaId;
-      /** The voters afterwards, including `to`. */
+      /** The voters after the leadership transfer, including `to`. */
       readonly members?: readonly ReplicaId[];
-      /** As for `configure`. */
+      /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order: number;
     }
   | {
@@ -275,7 +278,7 @@ export type Input<T extends ProtocolTypes> =
       readonly reply: Reply;
     }
   | {
-      /** The disk has synced the `persistMeanwhile` records up to this one. */
+      /** The disk has synced the records appended with `persistMeanwhile`, up to this one. */
       readonly kind: 'synced';
       readonly now: Micros;
       readonly steady?: Micros;
@@ -306,8 +309,8 @@ export interface Out<T extends ProtocolTypes> {
   persistMeanwhile(record: T['Record']): boolean;
   note(note: T['Note']): void;
   /**
-   * Calls another service as a client. A reply arrives as a `returned` input. Each `attempt` (from 0) tries that
-   * service's next replica, nearest first. `era` (the leader's term) distinguishes attempts with the same number.
+   * Calls another service as a client; the reply arrives as a `returned` input. Each `attempt` tries that service's
+   * next replica, nearest first. `era` is the caller's Raft term, since a new leader counts attempts from 0 again.
    */
   call(service: string, request: Request, attempt: number, era: number): void;
 }
@@ -329,7 +332,7 @@ export interface HeldVersion {
   readonly stamp: readonly [number, number];
   /** The version that an update or compare-and-set read, if the protocol records it. */
   readonly seen?: Value | null;
-  /** For a CRDT: the version vector of the merged changes. If present, `stamp` is not a rank. */
+  /** For a CRDT: the version vector of the merged changes. If present, compare versions by this and not by `stamp`. */
   readonly merged?: readonly number[];
 }
 
@@ -357,9 +360,15 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
   readonly journal: readonly T['Record'][];
 }
 
-/** Describes a log that can fork, so that applied entries are rolled back: after a takeover, or in a longest chain. */
+/**
+ * Interface to a log that can fork and roll back applied entries, after a forced takeover or in a longest-chain
+ * blockchain.
+ */
 export interface Branches<T extends ProtocolTypes> {
-  /** Ranks the replica's branch. When replicas meet, the highest rank survives. 0 if the log cannot have forked yet. */
+  /**
+   * Rank of the replica's log branch. When replicas reconnect, the highest rank survives. 0 if the log cannot have
+   * forked yet.
+   */
   rank(replica: ReplicaStorage<T>): number;
   /** The client operations on the replica's branch, in order, from log index `from` on. Includes compacted entries. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
@@ -383,8 +392,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
   /**
-   * True if the network must not duplicate this message (a forwarded request or its reply): if one copy were
-   * refused and the other applied, "failed" would be wrong. By default any message may be duplicated.
+   * True if the network must never duplicate this message. If one copy of a forwarded request were refused and the
+   * other applied, the client would wrongly be told that it failed.
    */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
@@ -415,7 +424,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
   /** The target membership, as known to this replica. Absent if the protocol cannot be reconfigured. */
   wanted?(state: T['State']): readonly ReplicaId[];
-  /** Absent if an applied entry is never rolled back. */
+  /** Describes the log's forks. Absent if the protocol never rolls back an applied entry. */
   readonly branches?: Branches<T>;
 }
 

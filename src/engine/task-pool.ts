@@ -1,4 +1,4 @@
-/** Hands tasks to workers, in order, each to the first that is free. It imports none of the tasks' code. */
+/** A worker pool: assigns tasks in order, each to the first free worker. Imports none of the tasks' code. */
 import type { TaskAnswer, TaskInput, TaskListener, TaskName, TaskQuestion } from './tasks.ts';
 
 export type OpenTaskWorker = (
@@ -9,7 +9,7 @@ export type OpenTaskWorker = (
 export interface TaskPool {
   /** True once every task has finished, false after `stop`. Rejects if a task throws or a worker dies. */
   readonly finished: Promise<boolean>;
-  /** Closes the workers at once. Nothing is heard afterwards. */
+  /** Terminates the workers at once. No further results are delivered. */
   readonly stop: () => void;
 }
 

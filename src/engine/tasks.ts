@@ -68,7 +68,7 @@ export type TaskAnswer =
   | { readonly kind: 'finished' }
   | { readonly kind: 'failed'; readonly message: string };
 
-/** The worker's side. */
+/** Runs one task inside a worker and posts its results. */
 export function answerTask({ name, input }: TaskQuestion, post: (answer: TaskAnswer) => void) {
   try {
     let nth = 0;

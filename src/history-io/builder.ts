@@ -81,10 +81,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /**
-   * Set if the history starts with a completed transaction, and so is assumed to record no invocations. This error
-   * is thrown if one appears after all.
-   */
+  /** If the history seems to record only completions: the error to throw should an invocation appear after all. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -200,14 +197,14 @@ export class HistoryBuilder {
   }
 
   /**
-   * Keys that a failed operation reported missing. Models ignore failures, so this also warns if such a key was
-   * already known to exist.
+   * Keys that a failed operation reported as not found. Warns if such a key was known to exist, since the checker
+   * ignores failures and would miss that.
    */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // Evidence that a key exists: `existing` has it by key, and `before` has it by process, as of that process's
-    // last invocation.
+    // `existing`: the keys known to exist, and how. `before`: per process, whether its key was known to exist when it
+    // invoked its operation.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {

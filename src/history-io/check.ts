@@ -79,7 +79,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'transactions';
       readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
-      /** Explains the weakest violated level. */
+      /** An explanation of the violation, for the weakest consistency level that is violated. */
       readonly explanation: Explanation | null;
     }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
@@ -98,8 +98,7 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // Report unknown for a history without any results: it passes trivially, and the parser may simply have missed
-  // them.
+  // A history with no results would pass trivially, so report unknown: the parser may have failed to recognize them.
   const isUnanswered = !hasResults(record.history) && !record.isDeclared;
   const { ifAnswered } = record;
   const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
@@ -169,8 +168,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * Result for a model that promises no total order, so no search is run. `unchecked` is ok, as in the live check,
- * with a warning that counts the operations. `merging` is unknown, as in earlier releases.
+ * Result for a history whose model has no total order to check. The verdict is ok for the `unchecked` model, and
+ * unknown for `merging` as in earlier releases.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
@@ -215,7 +214,10 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
-/** If the initial state is not given, picks the best candidate, so that a violation holds for all of them. */
+/**
+ * If the initial state is unknown, picks the candidate most favourable to the history, so that a violation is never due
+ * to a wrong guess.
+ */
 function withBestInitialState(
   { history, beginnings }: HistoryRecord,
   options: JudgeOptions,

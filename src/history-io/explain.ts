@@ -151,8 +151,8 @@ export function explainTransactions(
 }
 
 /**
- * A proof may order write A before write B because a reader had seen A and still read B. If it has exactly one
- * such reader, restates the cycle around that reader, which must come both after and before A.
+ * Makes a proof easier to read: if its cycle rests on one reader that saw write A yet returned an older value, restates
+ * it as "the reader comes both after and before A".
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);

@@ -5,7 +5,7 @@ import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
 const POSSIBLE = 8;
 
 export interface InitialCandidates {
-  /** Null means the whole history. */
+  /** The key that these candidate initial values are for; null means the whole history. */
   readonly key: string | null;
   /** Candidates, most likely first. Empty if the events do not determine any. */
   readonly values: readonly unknown[];
@@ -48,8 +48,8 @@ export function initialCandidates(
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's model a read of nil means an unknown result. But if that model was only inferred, take a nil
-      // from the key's first read to mean that the key started absent.
+      // In Jepsen's model a nil read means "unknown". But if we only guessed that model, a nil first read means that
+      // the key started empty.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -105,8 +105,8 @@ class Origins {
   }
 
   /**
-   * Reports a suspect initial value: one read from this key after it was written only to other keys. If it is
-   * later written to this key too, the test reuses values, so it is reported but not rejected.
+   * Flags a candidate initial value that was read only after being written to another key, which suggests mixed-up
+   * keys. It is rejected unless it is also written to this key.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;

@@ -157,7 +157,8 @@ export class JsonLines implements Notation {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // A bare event list is Jepsen's format as used by elle-cli, and may have independent keys.
+    // A list of events with no id or model is in Jepsen's format, whose values may be [key, value] pairs, so leave
+    // `independent` to be detected.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {

@@ -78,7 +78,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // The value does not fit, so this file numbers its operations differently from Porcupine's example.
+  // A read with a value, or a write without one, means that this file's operation codes differ from those in
+  // Porcupine's example.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -97,7 +98,10 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /** If the status is not recognized, and so counts as unknown: the status to use if it was in fact a reply. */
+  /**
+   * Set if the status text is not recognized, so the outcome counts as unknown: the status to assume if the server did
+   * reply.
+   */
   readonly ifAnswered?: Status;
 }
 
@@ -114,14 +118,14 @@ const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
   ['unknown', ['unknown', 'ok']],
 ]);
 export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
-/** Precedence when status fields disagree: the most cautious wins. */
+/** Precedence when status fields disagree: the earliest in this list, the most cautious, wins. */
 const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
 
 interface Stated {
   readonly text: string;
-  /** Null if the value is not recognized. */
+  /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
-  /** True for a boolean status field. If its meaning is unclear, it is ignored when another field gives a reason. */
+  /** True if the status field is a boolean. An ambiguous boolean is ignored when another field gives the status. */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }
@@ -133,8 +137,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Treat two cases as unrecognized: `found` on a write, which describes the old value, and a false `ok` on a
-    // read, which may mean not found or not answered.
+    // Two flags are ambiguous: `found` on a write describes the old value, and `ok: false` on a read may mean "not
+    // found" or "no reply".
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -177,7 +181,8 @@ export function answerOf(
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
     ([name, value]) => statedBy(name, value, reads),
   );
-  // Null is a valid register value but not a string: a get may have found nothing or had no reply.
+  // Treat a null output of a `get` as missing, since it may mean "not found" or "no reply". For a register read, null
+  // is a valid value.
   const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
   if (isMissing && stated.length === 0) {
     stated.push({ text: 'output null', status: null, isFlag: false, isError: false });

@@ -23,7 +23,7 @@ export interface Translated {
 
 const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
 
-/** `exchanges` must be in call order. */
+/** Translates versioned gets and puts to compare-and-set operations. `exchanges` must be in call order. */
 export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Translated[] {
   const puts = exchanges.filter(({ request }) => !isRead(request));
   const gets = exchanges.filter(({ request, answer }) => isRead(request) && answer.status === 'ok');
@@ -32,7 +32,7 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
       .filter(({ answer }) => answer.status === status)
       .map(({ request: { key, value, version = 0 } }) => [key, version + 1, value ?? ''] as const);
   const seen = gets.map(({ request, answer }) => [request.key, answer.version, answer.value ?? '']);
-  // A version's value comes from an acknowledged put, else a read, else the first unanswered put.
+  // The value of each version, taken from an acknowledged put, else from a read, else from the first unanswered put.
   const values = new Map<string, unknown>();
   for (const [key, version, value] of [...made('ok'), ...seen, ...made('unknown')]) {
     if (!values.has(nameOf(key, version))) values.set(nameOf(key, version), value);
@@ -53,8 +53,8 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', asked: pair, answered: pair };
-    // Stands for an operation that tells us nothing. It is a failed write, because a failed cas would assert
-    // something about the state.
+    // A failed write, which the checker ignores, stands in for an operation that had no effect. A failed cas would
+    // imply a version mismatch.
     const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

@@ -21,7 +21,7 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
 
 export interface ReadOptions {
   readonly name: string;
-  /** Null means detect it from the start of the file. */
+  /** The file's format. Null means detect it from the start of the file. */
   readonly format: RecordFormat | null;
   /** Null means use the model that the file names, or infer one from the operations. */
   readonly model: RecordedModel | null;

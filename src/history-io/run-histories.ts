@@ -1,8 +1,7 @@
 /**
- * Exports a run's client history, one per service, in the `update-register` model. Values are version ids: an
- * update's invoke carries the id it would create, and its ok carries `[seen, made]`. A declined update becomes a
- * read of what it saw. An `info` may take effect from any state, at any later time, or never.
- * CRDTs and payments are not registers, so they go into a separate `unchecked` history.
+ * Exports a run's client history for external checkers, one per service. Values are version ids: an update's ok carries
+ * `[version read, version written]`, and a declined update becomes a read. CRDTs and payments go into a separate
+ * `unchecked` history.
  */
 import { INITIAL, isRegisterAt, readResultOf } from '../engine/index.ts';
 import type {
@@ -101,7 +100,7 @@ function historyOf(
     events[record.invokedIndex] = { event: invoke, time: record.invokedAt };
     if (completion) events[record.finishedIndex] = { event: completion, time: record.finishedAt };
   }
-  // Close the gaps left by other services' events.
+  // Compact the sparse array, whose holes are other services' events.
   const own = events.filter(() => true);
   return {
     id: `${scenario.name}/${scenario.services[service]?.mode ?? ''}/${run.seed}/${service}`,
@@ -112,7 +111,10 @@ function historyOf(
   };
 }
 
-/** Records the requested change and the resulting value, since these versions have no total order. */
+/**
+ * Builds the invoke and completion events of an operation on a non-register key, with the actual change and value
+ * instead of version ids.
+ */
 function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Events {
   const { op, process, outcome, reply } = record;
   const { key } = op;

@@ -11,7 +11,7 @@ export interface Passage {
   readonly sent: number;
   /** Sequence number of the delivery, rejection or loss. Infinity while in flight. */
   readonly ended: number;
-  /** Infinity while the message is in flight. */
+  /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
   readonly endedAt: Micros;
   /**
    * When the message began waiting at its receiver, because of a `hold` fault or a paused host; Infinity if it
@@ -77,7 +77,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // A busy replica handles the message after it arrives, so `stepped` corrects the end time.
+    // Remember the message, so that `stepped` can move its end time to when a busy replica actually handles it.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -90,7 +90,10 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /** On retransmission, log the lost packet as ended; the message's entry now stands for the next packet. */
+  /**
+   * On a retransmission, logs the lost packet as a separate, ended entry. The message's own entry continues with the
+   * new packet.
+   */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

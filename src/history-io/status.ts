@@ -13,7 +13,7 @@ const WORDS: readonly (readonly [Status, RegExp])[] = [
   ['fail', /^(fail|failed|aborted|rejected)$/],
 ];
 
-/** Returns null if the status is not recognized. */
+/** Parses a status word such as `ErrNoKey`. Returns null if it is not recognized. */
 export function statusOf(text: string): Status | null {
   const word = text.toLowerCase().replace(/[\s_<>-]/g, '');
   return WORDS.find(([, words]) => words.test(word))?.[0] ?? null;

@@ -1,8 +1,11 @@
-/** Loaders of the catalogues that are fetched on demand. Each language of a catalogue is a chunk of its own. */
+/** Loaders for the translation catalogues fetched on demand. Each language of a catalogue is a separate chunk. */
 import type { ValueKind } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
-/** Exports its messages under the language's name, or as `about` if they depend on the kind of value. */
+/**
+ * A catalogue module. It exports its messages under the language's name, or as `about(kind)` if they depend on the data
+ * type.
+ */
 type CatalogueFile<T> =
   | { readonly about: (kind: ValueKind) => T }
   | { readonly about?: never; readonly en: T }

@@ -36,7 +36,7 @@ export const groupName = (words: Messages, ...ids: readonly string[]): string =>
 export const inGroupName = (words: Messages, ...ids: readonly string[]): string =>
   sidesName(words, words.inGroup, ids);
 
-/** The name of a client: a person's, or "Customer 7" for `customer-7` and `crowd-7`. */
+/** A client's display name: a personal name, or "Customer 7" for `customer-7` and `crowd-7`. */
 export function personName(words: Messages, client: string): string {
   const customer = /^(?:customer|crowd)-(\d+)$/.exec(client);
   if (customer) return words.operations.customer({ n: Number(customer[1]) });

@@ -1,4 +1,4 @@
-/** A cable as drawn on the map: a sampled curve. Positions are in per mille of its length from end a. */
+/** A network link as drawn on the map: a sampled curve. Positions are in per mille of its length from end a. */
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
 

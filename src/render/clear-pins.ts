@@ -15,10 +15,10 @@ const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
   })),
 );
 
-/** Radius of the circle around a pin that takes presses, in drawing units. */
+/** Radius of the clickable circle around a client's marker, in drawing units. */
 const HIT_RADIUS = 1.3;
 
-/** The centre of a client's button, which spans that circle and the pin's foot. */
+/** The centre of a client's button, which spans its marker (`pin`) and the point that it marks (`foot`). */
 function buttonCentreOf(foot: Point, pin: Point, unit: number): Point {
   const middle = (from: number, to: number): number =>
     (Math.min(from, to - HIT_RADIUS * unit) + Math.max(from, to + HIT_RADIUS * unit)) / 2;
@@ -42,7 +42,7 @@ export function clearPins(
       placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unit),
     );
   for (const spot of usual) {
-    // A pin on another client's foot would seem to be that client's.
+    // A marker placed over another client's map location (`foot`) would seem to belong to that client.
     const isMisplaced = (pin: Point): boolean =>
       isCovered(pin) ||
       usual.some(

@@ -14,7 +14,7 @@ export interface CrowdSpots {
 
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
-/** Beyond this many they are smaller still on a phone, or they would spread over other cities. */
+/** Above this many background clients, symbols shrink further on phone screens so as not to cover other cities. */
 const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;

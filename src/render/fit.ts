@@ -23,8 +23,8 @@ export interface MapFit {
 }
 
 /**
- * The smallest fraction to which the network shrinks so that the replicas' value labels can keep their default
- * positions.
+ * To keep replicas' value labels in their default positions, the network may be drawn smaller, but not below this
+ * fraction of its full size.
  */
 const LEAST_FOR_SIGNS = 0.55;
 /** Further scale factors tried, in order, to keep markers clear of overlays. */

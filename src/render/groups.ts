@@ -33,8 +33,8 @@ export const connectedComponents = (
 };
 
 /**
- * Turns components into preview groups with fill patterns: plain for the largest (the last, on a tie), stripes for
- * the first, dots for the rest.
+ * Turns connected components into partition sides for a cut's preview, each with a name and a fill pattern: plain for
+ * the largest, else stripes or dots.
  */
 export const defaultGroups = (
   parts: readonly (readonly string[])[],

@@ -39,7 +39,7 @@ export interface SignText {
   readonly note?: string;
   /** The longest text that the leader badge beside this label may show. If undefined, the badge is only a flag icon. */
   readonly tag?: string;
-  /** Set if the label ends with status lines: how many, and the longest text that they may have. */
+  /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
   readonly status?: { readonly lines: number; readonly room: string };
 }
 
@@ -109,8 +109,8 @@ export interface MapLayout extends ViewportSize {
 
 const PHONE_UNIT = 13.8;
 /**
- * The smallest drawing unit, in pixels, at which amounts are legible from a distance when several maps share a
- * projector.
+ * Minimum size in pixels of the map's length unit when several maps share a projector, so that amounts are legible from
+ * a distance.
  */
 const PART_UNIT = 17;
 
@@ -134,7 +134,7 @@ export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind
 
 const PRESENTER_SCALE = 1.18;
 
-/** Returns the viewport's size relative to the smallest one in which the phone layout's value labels fit. */
+/** The viewport's size relative to 360 x 260 px, the smallest in which the phone layout's labels fit. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
@@ -253,7 +253,10 @@ const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Poin
   return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
 };
 
-/** Below this height-to-width ratio, the phone layout uses the map's `low` label positions, if it has any. */
+/**
+ * On a phone, a map with a height-to-width ratio below this uses its alternative label positions (`low`), if it has
+ * any.
+ */
 const LOW = 0.8;
 
 function arrange(
@@ -279,8 +282,7 @@ function arrange(
       ? [{ sign: signSize(text, kind, unit, presenter), usual }]
       : [];
   });
-  // In presenter view the value labels are as large relative to the map as on a phone screen, so use the phone
-  // layout's cable curves.
+  // Presenter view's large labels crowd the map as on a phone screen, so use the phone layout's cable curves.
   const bent = presenter ? 'phone' : kind;
   const project = fitProjection(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
@@ -309,7 +311,8 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // A label that was moved far from its node may have another node over the centre of its button.
+  // Count the labels whose button, which spans the label and its node, has another node over its centre, where
+  // assistive tools click.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -327,7 +330,7 @@ function arrange(
   return { project, around, signs, hidden, buried };
 }
 
-/** Scale factors tried in turn while signs still cover something. On a projector, and the last, only while one cannot be read. */
+/** Factors by which the map's labels are shrunk, tried in turn while they still cover something. */
 const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
 /**

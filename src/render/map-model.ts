@@ -20,8 +20,8 @@ export interface SignModel {
   /** The replicas of one site that share this value label, each with a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
   /**
-   * Set if `value` is a word because the replicas differ or hold nothing. The label is then sized for this amount
-   * instead, to match the other labels.
+   * Text used to size the label when `value` is a word such as "differ", so that it is as wide as labels that show
+   * amounts.
    */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
@@ -30,20 +30,20 @@ export interface SignModel {
   readonly note?: string;
   /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
   readonly status?: StatusLines & {
-    /** The same in one line, for a map with many labels. */
+    /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
-    /** Of the replicas that share a label, the one with the highest rank gives the status. */
+    /** When replicas share a label, it shows the status of the one with the highest rank. */
     readonly rank: number;
     /** How full the follower's lag gauge is, up to 1. Absent if it is not behind. */
     readonly lag?: number;
   };
-  /** True if this is one of several primaries. */
+  /** True if this replica is one of several simultaneous primaries (split brain). */
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
-  /** True if `value` counts a flow's unfinished payments. On a shared label, any stored value takes precedence. */
+  /** True if `value` counts unfinished multi-step payments. On a shared label, any stored value takes precedence. */
   readonly isFlow?: boolean;
-  /** Set, to the words for it, if the service that is looked at cannot reach this host. */
+  /** The text to show if the displayed service cannot reach this host; otherwise undefined. */
   readonly cutOff?: string;
   readonly isNegative?: boolean;
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
@@ -71,7 +71,7 @@ export interface PersonModel {
   readonly initial: string;
   readonly shape: 'disc' | 'square';
   readonly label: string;
-  /** The host that the client was moved to. Undefined if the client is at home. */
+  /** The host that the client was moved to. Undefined if it is at its original site. */
   readonly at?: string;
 }
 

@@ -44,8 +44,7 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Keep the clients in their original order, which React keys and the lines from the pins to the clients' phone
-  // cards depend on.
+  // Keep the clients' original order, on which React keys and the lines from map markers to phone screens depend.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

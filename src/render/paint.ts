@@ -342,8 +342,8 @@ export const paintMessages = (
     const at = messagePosition(routes, death.dot);
     if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
   }
-  // A small map in presenter view has no room for labels on moving messages; the list of clients beside it shows
-  // that text instead.
+  // Skip the labels of moving messages on a small map in presenter view: there is no room, and the client list shows
+  // the same text.
   if (layout.room && layout.kind === 'phone') return;
   for (const dot of frame.named ?? []) {
     const at = messagePosition(routes, dot);

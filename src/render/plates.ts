@@ -57,8 +57,8 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * Layout of a partition side's label: where the replica count goes (below or beside the name, or at the end), and
- * whether it says in full, briefly or not at all what the side can do.
+ * Layout of a partition side's label: where its replica count goes, and whether the text on what that side can do is
+ * full, brief or omitted.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
@@ -75,10 +75,7 @@ const FORMS: readonly ChipForm[] = [
   { copies: 'beside', states: null },
 ];
 
-/**
- * Returns the layouts to try for a partition side's label. One that never says what its side can do needs no line
- * for that.
- */
+/** Returns the layouts to try for a partition side's label. A label with no status text gets no line for it. */
 const formsOf = ({ room }: ChipModel): readonly ChipForm[] =>
   room.full === ''
     ? FORMS.map(({ copies }) => ({ copies: copies ?? 'beside', states: null }))
@@ -193,8 +190,8 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // As a last resort, place the label with its name anywhere, even on land, preferring a nearer spot to a fuller
-  // layout. Distances are rounded so that near ties go to the fuller one.
+  // Distance of a candidate label position from its partition side, rounded so that among similarly near positions the
+  // one with more text wins.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -204,7 +201,7 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The label's position allows for its longest possible text, but its height fits only the current text.
+  // The position was chosen for the label's longest possible text; now shrink its height to the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
@@ -240,10 +237,8 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
 const COUNTER_REACH = 6;
 
 /**
- * Places a label in the sea beside each partition side, and the quorum counter beside its host. Side labels go
- * first, sized for their longest text so that they do not move later. They make way only if the counter has no
- * room near its host; if that would cost them text, the counter is dropped. `reserved` holds areas that the page
- * uses.
+ * Places a label beside each partition side, and the quorum counter beside its host, avoiding the `reserved` areas. The
+ * counter is dropped if it fits only by shortening those labels.
  */
 export const placePlates = (
   layout: MapLayout,
@@ -302,8 +297,8 @@ export const placePlates = (
     if (isClear(first) && (layout.kind !== 'phone' || model.chips.length < 2)) return first;
     const best = better(first, place(counterFirst, model.chips.toReversed()));
     if (isClear(best)) return best;
-    // Prefer a short label on its own side to a long one elsewhere, since the replicas' status lights also show
-    // which side refuses requests.
+    // Prefer a short label next to its partition side to a full one far away; the replicas' status lights show the
+    // omitted information.
     return [model.chips, model.chips.toReversed()]
       .map((order) => place(counterFirst, order, true))
       .reduce(better, best);
@@ -311,7 +306,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // The side labels' text and correct placement take priority over the quorum counter.
+  // The partition side labels' text and correct placement take priority over the quorum counter.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

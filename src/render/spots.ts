@@ -55,7 +55,10 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Cost of lying on land, in pixels of distance. */
   readonly onLand: number;
-  /** Penalty per pixel eastwards, in pixels of distance. It draws labels towards the open sea, which is to the west. */
+  /**
+   * Cost added per pixel eastwards, so that labels prefer the open sea in the west. A cost of 1 equals one pixel of
+   * distance.
+   */
   readonly westward: number;
 }
 
@@ -70,7 +73,8 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // Allow one grid step of tolerance, so that a label can sit midway between two replicas' value labels.
+  // A label may be up to one grid step nearer to another side's nodes than to its own, so that it can sit midway
+  // between them.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {

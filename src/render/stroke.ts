@@ -113,8 +113,8 @@ export const strokeCuts = (
 };
 
 /**
- * When a line cuts off a whole city, removes the cuts on the short links to that city's racks. `cables` are the
- * uncut cables.
+ * If the user's line cuts all of a city's links to other cities, drops its cuts on the links inside that city (to its
+ * racks), so that the city stays whole.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

@@ -89,9 +89,8 @@ const samplesOf = (
 };
 
 /**
- * Computes how strongly one partition side's cables claim each grid point. A steep falloff with distance lets the
- * nearest cable dominate but keeps borders smooth; the eighth root then undoes that power, for contour
- * interpolation.
+ * Computes how close each grid point is to one partition side's links. The nearest link dominates, while the others
+ * smooth the border between sides.
  */
 const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   const xs = Float64Array.from(samples, ({ x }) => x);

@@ -50,7 +50,10 @@ const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
   return places.length > 0 ? places : ownPoints(layout, hosts).filter(seen);
 };
 
-/** Resamples cables for the zoom level, so that a label cannot slip between two sample points. */
+/**
+ * Adds sample points to the cables of a zoomed map, so that the overlap test cannot miss a label lying between two
+ * points.
+ */
 const closelySampled = (layout: MapLayout): MapLayout => ({
   ...layout,
   cables: layout.cables.map((cable) => ({

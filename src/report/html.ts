@@ -13,7 +13,7 @@ function markup(node: ReportNode): string {
   return `<${node.tag}${attributes.join('')}>${node.children.map(markup).join('')}</${node.tag}>`;
 }
 
-/** The report as one file, without scripts or requests. */
+/** Renders the report as one self-contained HTML file, with no scripts or network requests. */
 export const htmlOf = (report: Report): string => `<!doctype html>
 <html lang="${escaped(report.language)}">
 <meta charset="utf-8">

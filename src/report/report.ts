@@ -1,8 +1,8 @@
-/** A printable report as plain data. The page renders it with React, and the command line writes it as HTML. */
+/** A printable report as plain data. The app renders it with React, and the CLI writes it as HTML. */
 
 export interface ReportElement {
   readonly tag: string;
-  /** Spelled as in HTML. The page's content policy forbids `style`. */
+  /** Attributes by their HTML names. The app's Content Security Policy forbids `style`. */
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly ReportNode[];
   /** The ids of the operations that it counts, which a panel can open. */
@@ -47,17 +47,17 @@ export function table(head: readonly Child[], rows: readonly (readonly Child[])[
 }
 
 export interface Report {
-  /** A BCP 47 tag. */
+  /** The report's language, as a BCP 47 tag. */
   readonly language: string;
   readonly title: string;
   readonly subtitle: string;
-  /** Each begins a sheet of A4, and flows on to another if it is too long. */
+  /** The report's pages. Each starts a new A4 sheet, and continues on another if it is too long. */
   readonly pages: readonly (readonly Child[])[];
-  /** Closes the last page. */
+  /** Text at the end of the last page. */
   readonly footer: string;
 }
 
-/** The report in its frame, which report.css styles. */
+/** Wraps the report's pages with its title and footer, in the markup that report.css styles. */
 export function framed({ language, title, subtitle, pages, footer }: Report): ReportElement {
   const head = el(
     'div.report-head',

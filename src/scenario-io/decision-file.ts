@@ -1,4 +1,7 @@
-/** Reads a decision file, and completes its round trips. A missing one is a problem, never 0 ms. */
+/**
+ * Reads the input file of a consistency-level comparison and fills in its round-trip times. A missing time is an error,
+ * never 0 ms.
+ */
 import { LIMITS } from '../engine/index.ts';
 import {
   DECISION_LIMITS,
@@ -15,10 +18,10 @@ import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
 import { greatCircleKm } from './warnings.ts';
 
-/** Milliseconds of round trip for each km between two cities: at the speed of light in glass, and as assumed. */
+/** Round-trip ms per km between two cities: at light speed in fibre (LIGHT_MS), and as estimated (ESTIMATE_MS). */
 const LIGHT_MS = 0.01;
 const ESTIMATE_MS = 0.024;
-/** The two directions may differ by this share without a warning. */
+/** The round trips A to B and B to A may differ by this fraction without a warning. */
 const UNEVEN = 0.1;
 
 const tenths = (ms: number): number => Math.round(ms * 10) / 10;
@@ -28,13 +31,13 @@ function kmBetween(a: string, b: string): number | null {
   return one && other ? greatCircleKm(one, other) : null;
 }
 
-/** Null unless both places are known. */
+/** Estimates the round trip in ms from two cities' distance; null unless both are known cities. */
 export function estimatedRoundTrip(a: string, b: string): number | null {
   const km = kmBetween(a, b);
   return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
 }
 
-/** True for JSON, however broken; a table has no quoted name before a colon. */
+/** True if the text is JSON, even malformed, rather than a pasted table, which has no quoted name before a colon. */
 export const isDecisionText = (text: string): boolean =>
   text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
 
@@ -51,7 +54,7 @@ export function readDecisionFile(text: string): Noted<DecisionFile> {
   };
 }
 
-/** The file as JSON, with a line for each data centre and each row of round trips. */
+/** Serializes the file as JSON, with one line per data centre and per row of round trips. */
 export function decisionText(file: DecisionFile): string {
   const fields = Object.entries({ ...file, deadline: `${file.deadline / 1000} ms` }).map(
     ([name, value]) => {
@@ -64,7 +67,7 @@ export function decisionText(file: DecisionFile): string {
   return `{\n${fields.join(',\n')}\n}\n`;
 }
 
-/** The file with the chosen sites of the table in place of its own. A site that stays keeps its numbers. */
+/** Replaces the file's sites with the `chosen` ones from a pasted table. A site in both keeps its settings. */
 export function withTable(
   file: DecisionFile,
   table: RoundTripTable,
@@ -102,7 +105,7 @@ export interface Resolved {
   readonly warnings: readonly DecisionNote[];
 }
 
-/** Checks the whole, and gives each pair one round trip: the mean of the directions that are known. */
+/** Validates the file, and gives each pair of sites one round trip: the mean of the known directions. */
 export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;
@@ -131,7 +134,8 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
     }
   }
-  // The scenario caps such a time. In a pasted table it usually means that cells have slipped into the diagonal.
+  // Warn if a round trip within a site is longer than one to another site, which usually means that the pasted cells
+  // are misaligned.
   for (const [i, row] of roundTripsMs.entries()) {
     const ms = Math.min(...row);
     if (ms === row[i]) continue;

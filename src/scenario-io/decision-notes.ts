@@ -1,6 +1,6 @@
 import type { Problem } from '../engine/index.ts';
 
-/** A problem of a decision or of its table, or a warning. i18n/decide/ words each kind. */
+/** An error or warning about a decision file or its round-trip table. i18n/decide/ has the text for each kind. */
 export interface DecisionNote {
   readonly kind:
     | 'no-table'
@@ -31,7 +31,7 @@ export interface DecisionNote {
   readonly parameters: Problem['parameters'];
 }
 
-/** A `Problem` is one of a field's type or range. */
+/** A value or an error: a `Problem` if a field has the wrong type or range, else a `DecisionNote`. */
 export type Noted<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };

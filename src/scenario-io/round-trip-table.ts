@@ -1,4 +1,4 @@
-/** Reads a table of round trips as people paste it: from a spreadsheet, a CSV file or a Markdown page. */
+/** Parses a table of round-trip times pasted from a spreadsheet, a CSV file or a Markdown page. */
 import { dsvFormat } from 'd3-dsv';
 import { DECISION_LIMITS, cityNamed, foldedName } from '../engine/internal.ts';
 import { failed } from './decision-notes.ts';
@@ -7,14 +7,14 @@ import type { DecisionNote, Noted } from './decision-notes.ts';
 interface Entry {
   readonly text: string;
   readonly line: number;
-  /** Of a number without a unit of its own. */
+  /** The default unit, for a number written without one. */
   readonly unit: string;
 }
 
 export interface RoundTripTable {
   /** The names of the rows and columns, as first written. */
   readonly names: readonly string[];
-  /** By the folded names of row and column. Cells are read only once their sites are chosen. */
+  /** The cells, keyed by normalized row and column name. They are parsed only once their sites are chosen. */
   readonly entries: ReadonlyMap<string, readonly Entry[]>;
   /** The names of rows or columns that were left out, such as `Average`. */
   readonly skipped: readonly string[];
@@ -28,7 +28,10 @@ interface Row {
 const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const TIME = /^([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?) ?(ms|msec|s|sec|us|μs)?$/i;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, sec: 1000, us: 0.001, μs: 0.001 };
-/** A unit for the whole table, in its title or corner. `us` could be the country, and `Region(s)` is a plural. */
+/**
+ * Matches a time unit given in the table's title or corner cell. Does not match `us` (it may be the country) or the
+ * `(s)` of `Region(s)`.
+ */
 const TABLE_UNIT = /(?:(?:^| )[([]|\bin )(?:(μs|microseconds)|s|secs?|seconds)(?=[)\].,:]|$)/i;
 const SIDES = ['start', 'end'] as const;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
@@ -40,7 +43,7 @@ const plain = (text: string): string =>
     .replace(/^'/, '')
     .trim();
 
-/** A round trip in ms, or null if none was measured. `1,200` could be 1.2 or 1200. */
+/** Parses a cell as a round trip in ms, or null if none was measured. `1,200` is ambiguous: 1.2 or 1200. */
 export function roundTripIn(
   written: string,
   usualUnit = 'ms',
@@ -85,7 +88,7 @@ const split = (text: string, between: RegExp): Row[] =>
     line: i + 1,
   }));
 
-/** Columns lined up with two spaces or more. An empty cell shows only in where the others stand under the header. */
+/** Splits columns aligned with two or more spaces. Empty cells are inferred from positions under the header. */
 function linedUp(text: string): Row[] {
   const rows = text.split('\n').map((line, i) => {
     const spans = [...line.matchAll(/\S+(?: \S+)*/g)].map(({ 0: cell, index: start }) => ({
@@ -96,7 +99,7 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /** The header's columns, by where they start and by where they end. */
+  /** Maps the header's start offsets, and its end offsets, to column indexes. */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -120,7 +123,7 @@ function linedUp(text: string): Row[] {
   return rows;
 }
 
-/** Splits the text in the way that gives the most rows of a name and times. */
+/** Splits the text into cells, using the separator that yields the most rows of a name followed by times. */
 function rowsOf(text: string): Row[] {
   const ways = [
     ...['\t', ';', ','].flatMap((mark) => (text.includes(mark) ? [delimited(text, mark)] : [])),
@@ -130,14 +133,14 @@ function rowsOf(text: string): Row[] {
     rows.filter(({ cells }) => cells.some(isName) && cells.some(isTime)).length;
   const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
   if (times(best) > 0) return best;
-  // Columns lined up with spaces. Single spaces separate them only if no name has one.
+  // Try space-aligned columns too. Single spaces work as separators only if no name contains one.
   const [wide, narrow] = [linedUp(text), split(text, / +(?!m?s\b)/)];
   return times(narrow) > times(wide) ? narrow : wide;
 }
 
 const keyOf = (from: string, to: string): string => `${foldedName(from)}\n${foldedName(to)}`;
 
-/** The rows of round trips, each with the header above it: a page may have several tables. */
+/** Yields each row of round trips with the header above it, since the text may hold several tables. */
 function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   let head: readonly string[] = [];
   let columns = new Set<string>();
@@ -155,7 +158,7 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
     if (cells.some(isTime) || (columns.has(first) && !namesRows)) {
       if (head.length > 0) yield { ...row, head, unit };
     } else if (namesRows || (labels.size === 1 && (others.length > 0 || cells[0] === ''))) {
-      // A header that was copied without its empty corner is shorter than the rows below it.
+      // A header pasted without its empty corner cell is shorter than the rows below it.
       const isShort = rows.slice(i, i + 50).some((below) => below.cells.length > cells.length);
       head = isShort && labels.has(foldedName(cells[0]!)) ? ['', ...cells] : cells;
       columns = new Set(head.slice(1).map(foldedName));
@@ -164,15 +167,15 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   }
 }
 
-/** A longer time on the diagonal is more likely a round trip between two sites. */
+/** A diagonal cell above this many ms is more likely a round trip between two sites than within one. */
 const WITHIN_SITE_MS = 5;
 
 const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * A lower triangle without corner and diagonal has the shape of one with both, whose corner is its first site. Adds
- * the corner if that cell is a known place or a further row follows. Returns the cells that stay corners.
+ * Inserts the empty top-left cell where a triangular table's header was pasted without it, so that columns line up.
+ * Returns the top-left cells that were taken to be labels.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];
@@ -224,11 +227,11 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
     ofRows.add(from);
     for (const [column, text] of cells.entries()) {
       const to = head[column] ?? '';
-      // Before the name there may be a row number.
+      // Skip the name cell, empty cells, and any row number before the name.
       if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
       if (to === '' || !isSite(to)) continue;
-      // A column of remarks is no site.
+      // A column counts as a site only if it holds a time, which excludes columns of remarks.
       if (isTime(text)) ofColumns.add(to);
       const known = entries.get(keyOf(from, to));
       if (known) known.push({ text, line, unit });
@@ -242,7 +245,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   return { ok: true, value: { names: [...names.values()], entries, skipped: [...skipped] } };
 }
 
-/** The table's names for these, and the round trips between them as written: null where there is none. */
+/** The table's spelling of the `chosen` sites, and the matrix of round trips between them (null if absent). */
 export function roundTripsAmong(
   { names, entries }: RoundTripTable,
   chosen: readonly string[],
@@ -261,7 +264,7 @@ export function roundTripsAmong(
       const parameters = { line, from, to, text: text.slice(0, 40) };
       if (typeof ms === 'string') problem ??= { kind: ms, parameters };
       else if (ms && found && ms !== found) problem ??= { kind: 'cell-twice', parameters };
-      // Providers write 0 for "not measured".
+      // Treat 0 as missing: cloud providers' tables use it for "not measured".
       else found ||= ms || null;
     }
     return found;

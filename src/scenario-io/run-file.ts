@@ -169,8 +169,8 @@ function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
 }
 
 /**
- * The file line that caused a problem or warning found after resolving `run`, or null if the file did not cause
- * it. `run` is the file's run, possibly with further settings appended.
+ * The line of the file to blame for a problem at `path` in `run`. Null if the problem is not in the file, such as in a
+ * setting added later.
  */
 export function lineOfField({ run: own, json }: RunFile, run: Run, path: string): number | null {
   const setting = unfitSetting(run);

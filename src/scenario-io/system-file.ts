@@ -3,7 +3,7 @@ import { writtenSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 
 const WIDTH = 100;
-/** An item of a list may be this long on one line, so that it can be copied or deleted as a line. */
+/** Maximum width of a list item kept on one line, which makes it easy to copy or delete. */
 const ITEM_WIDTH = 600;
 
 const isGroup = (value: unknown): value is object => typeof value === 'object' && value !== null;

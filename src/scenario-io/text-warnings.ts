@@ -1,4 +1,4 @@
-/** Warnings about a system file's text: keys that nothing looks up, and `$names` that nothing fills in. */
+/** Warnings about a case study file's text: unused keys, and `$name` placeholders that are never filled in. */
 import { MODES } from '../engine/index.ts';
 import type { Run, Scenario } from '../engine/index.ts';
 import { KINDS, expandCrowd, isSystem, systemOf } from '../engine/internal.ts';
@@ -9,11 +9,11 @@ import type { ScenarioWarning } from './warnings.ts';
 const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
   all.flatMap(({ id }) => id ?? []);
 
-/** `prefix.ID` for each id, alone and with each suffix. */
+/** Builds the text keys `prefix.ID` and `prefix.ID.suffix` for each id and suffix. */
 const keysOf = (prefix: string, ids: readonly string[], ...suffixes: string[]): string[] =>
   ids.flatMap((id) => [`${prefix}.${id}`, ...suffixes.map((one) => `${prefix}.${id}.${one}`)]);
 
-/** With `fan-#` for `fan-1`. */
+/** Returns each id plus its generic form with `#` for the trailing number: `fan-1` and `fan-#`. */
 const numbered = (ids: readonly string[]): string[] =>
   ids.flatMap((id) => [id, id.replace(/\d+$/, '#')]);
 
@@ -24,7 +24,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // A strategy may put any built-in flow in the place of the scenario's.
+  // Include all built-in multi-step payments, since a strategy may substitute any for the scenario's.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
@@ -69,7 +69,7 @@ function keysOfRecord(record: SystemRecord): string[] {
 
 const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
 
-/** The `$names` that the page fills in, by the key of the sentence. */
+/** The `$name` placeholders that the app fills in for the sentence with this text key. */
 function namesFor(key: string): readonly string[] {
   const settings = ['$limit', '$batch'];
   if (key.startsWith('stage.'))
@@ -77,7 +77,7 @@ function namesFor(key: string): readonly string[] {
   return /^(service\..*\.(idle|partition)|view\..*\.gloss)$/.test(key) ? settings : [];
 }
 
-/** Each has its `line`. Empty unless the file is a system. */
+/** Warnings about a case study file's text, each with its `line`. Empty for any other kind of file. */
 export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
   const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];

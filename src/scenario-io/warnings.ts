@@ -26,9 +26,9 @@ export interface ScenarioWarning {
     | 'heals-early'
     /** The field `name` appears twice with different values. */
     | 'twice'
-    /** Nothing looks up the system's text with the key `name`. */
+    /** The case study's text has a key `name` that is never used. */
     | 'unused-text'
-    /** A system's sentence has the placeholder `name`, which is not filled in there. */
+    /** A case study's sentence has the placeholder `name`, which is not filled in for that sentence. */
     | 'unknown-name';
   readonly path: string;
   /** Message parameters. `perhaps` is the suggested value in microseconds. */
@@ -38,7 +38,7 @@ export interface ScenarioWarning {
 export const duplicateFieldWarnings = ({ twice }: ParsedJson): readonly ScenarioWarning[] =>
   twice.map((path) => ({ kind: 'twice', path, parameters: { name: path.split('.').at(-1)! } }));
 
-/** Expects the scenario as written, before its background clients are generated. */
+/** Warns of implausible values. Expects the scenario as written, before background clients are generated. */
 export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[] {
   const minLatency = minLatencies(scenario);
   return [
@@ -161,7 +161,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
     if (given === undefined) return [];
     const { hosts, raft } = scenario.services[service.id]!;
     const places = (raft?.members ?? hosts).map((host) => siteOf.get(host)!);
-    // The candidate's own vote is instant, so the nearest half of the others completes a majority.
+    // For each possible candidate, the round trip to the furthest replica that it needs for a majority.
     const rounds = places.map((candidate) => {
       const others = places.map((place) => 2 * minLatency(candidate, place)).sort((a, b) => a - b);
       return others[Math.floor(places.length / 2)]!;
@@ -196,8 +196,8 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
 }
 
 /**
- * Warns of a heal before the first request, but only if it looks like a unit error: its time, read as
- * milliseconds, fits the run.
+ * Warns of a partition that heals before the first request, if its time was probably meant as milliseconds rather than
+ * microseconds.
  */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [

@@ -1,6 +1,6 @@
 /**
- * Encodes a link's branches and compared runs as deltas from the main run: [shared intervention count, remaining
- * interventions, mode, settings, seed, scenario]. 0 means unchanged, and trailing zeros are omitted. A branch is
+ * Encodes a link's other runs (saved branches and side-by-side runs) as differences from its main run: [shared
+ * intervention count, remaining interventions, mode, settings, seed, scenario], with 0 for unchanged. A branch is
  * prefixed with [leftAt, shownUntil, name].
  */
 import { isSameRunPart } from '../engine/index.ts';
@@ -79,7 +79,7 @@ function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResul
   return readRun(packed, first.onMigrated, known.slice(0, prefixLength.value), validated);
 }
 
-/** Encodes an empty list as 0. */
+/** Encodes the side-by-side runs as deltas from the main run; an empty list becomes 0. */
 export function packCompared(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
   return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
 }
@@ -88,7 +88,7 @@ export function readCompared(field: unknown, first: DecodedBaseRun): LinkResult<
   return readAll('compare', field, COMPARED_MAX, (fields) => readOther(fields, first));
 }
 
-/** Encodes an empty list as 0. */
+/** Encodes the saved branches as deltas from the main run; an empty list becomes 0. */
 export function packBranches(branches: readonly LinkBranch[], first: BaseRun): LinkResult<unknown> {
   return packAll('branches', branches, BRANCHES_MAX, ({ run, name, leftAt, shownUntil }) => {
     const text = readText('name', name ?? 0);

@@ -77,8 +77,8 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
 }
 
 /**
- * Encodes a built-in scenario as its index. Index 0 is safe even though trailing zeros are omitted, because this
- * field is never last.
+ * Encodes a built-in scenario as its index. Links omit trailing zeros, but index 0 survives because other fields always
+ * follow it.
  */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;

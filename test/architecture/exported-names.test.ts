@@ -17,7 +17,7 @@ const namesIn = (code: string): string[] => [
   ...(code.match(ALIAS) ?? []).flatMap((list) => list.match(/(?<= as )\w+/g) ?? []),
 ];
 
-/** Leaves out the one file of aliases for released names, which cannot change. */
+/** All exported names, except the aliases in deprecated.ts, which must keep their released names. */
 const EXPORTS = PATHS.filter(
   (path) => /\.(tsx?|mjs)$/.test(path) && path !== 'src/engine/deprecated.ts',
 )
@@ -32,26 +32,29 @@ const isRetired = (name: string): boolean =>
     .split(/[^a-z]+/)
     .some((word) => RETIRED.test(word));
 
-test('no file, folder or exported name uses a retired private word', () => {
+test('no file, folder or exported name contains a word from the list of retired project jargon', () => {
   expect(EXPORTS.length).toBeGreaterThan(3000);
   expect(PATHS.filter(isRetired)).toEqual([]);
   expect(EXPORTS.filter(({ name }) => isRetired(name))).toEqual([]);
 });
 
-test('a retired word is found in any part of a name, but not inside another word', () => {
+test('a banned word is found in any part of a camelCase or kebab-case name, but not inside another word', () => {
   const code = `export function lookedAt() {}\nexport type { A as HandTongue } from './a.ts';`;
   expect([...namesIn(code), 'ui/told/a.ts', 'TEXTS_KEPT'].filter(isRetired)).toHaveLength(4);
   expect(['hinted-handoff.ts', 'handleClick'].filter(isRetired)).toEqual([]);
 });
 
-/** Each language, system, protocol and data type exports the same parts under the same names. */
+/**
+ * Maps a path to its family, within which files may export the same name: all languages, all case studies, all
+ * protocols or all data types.
+ */
 const familyOf = (path: string): string =>
   /^src\/(i18n(?=\/(?!protocols))|engine\/(systems|datatypes)(?=\/.*\/))/.exec(path)?.[0] ??
   path.replace(/raft|dynamo|nakamoto|tendermint/g, '');
 
 test('no name is exported by two unrelated source files', () => {
   const owners = new Map<string, Set<string>>();
-  // A deprecated wrapper keeps the released shape of a type under that type's name.
+  // Skip the `deprecated` files, which deliberately export old versions of types under the same names.
   const current = EXPORTS.filter(({ path }) => /^src\/(?!.*deprecated)/.test(path));
   for (const { path, name } of current)
     owners.set(name, (owners.get(name) ?? new Set()).add(familyOf(path)));

@@ -32,7 +32,7 @@ const latn = (text: string, why: string, planted: string): WordingRule => ({
   planted,
 });
 
-/** Matches the placeholder, such as ‹who›, that stands for an interpolated person's name. */
+/** Matches a placeholder, such as ‹who›, for an interpolated client name. */
 const PERSON = '‹(?:who|payer|reader)›';
 const RULES: readonly WordingRule[] = [
   // Ambiguous words.
@@ -73,10 +73,10 @@ const RULES: readonly WordingRule[] = [
   latn('kho dena', 'to lose it by mistake: drop karna', 'Message: kho dena'),
   latn('bheed', 'a mob: customers', 'Bina bheed'),
   latn('sabr', 'a virtue: jawab ka wait', 'Kitna sabr'),
-  // "Runs" after a number reads as a cricket score.
+  // In Hindi, "रन" (run) after a number reads as a cricket score.
   hi('(?:\\d+|‹(?:n|runs)›) रन', 'cricket: … बार चलाया', '200 रन में नहीं मिली'),
   latn('(?:\\d+|‹(?:n|runs)›) runs?', 'cricket: … baar chalaya', '200 runs mein nahi mili'),
-  // One term per concept.
+  // Rules that enforce a single term for each concept.
   hi('ग़ैर-हाज़िर|ग़ायब कॉपी', 'ऑफ़लाइन replica', 'ग़ैर-हाज़िर कॉपी'),
   hi('वक़्त|(?<!-)टाइम(?!-आउट)', 'समय', 'राइट में कितना वक़्त'),
   hi('सीनारियो|सीड', 'सिनेरियो, seed', 'एक ही सीनारियो'),
@@ -133,10 +133,13 @@ const files = SOURCE_FILES.filter(
 );
 
 describe('the Hindi and Hinglish wording lint', () => {
-  test.each(RULES)('$tongue: flags “$planted”', ({ tongue, wrong, planted }) => {
-    expect(planted).toMatch(wrong);
-    expect(violations(tongue, planted)).not.toEqual([]);
-  });
+  test.each(RULES)(
+    'detects the deliberate mistake in the $tongue example “$planted”',
+    ({ tongue, wrong, planted }) => {
+      expect(planted).toMatch(wrong);
+      expect(violations(tongue, planted)).not.toEqual([]);
+    },
+  );
 
   test('extracts strings from all conditional branches, taking the language from the file or field name', () => {
     const mixed = `export const a = { en: 'No', hi: 'नहीं', 'hi-Latn': (p) => p.n === 'x' ? 'ek' : \`\${count(p.n)} runs\` };`;

@@ -23,7 +23,7 @@ function forbidden(file: string, text: string): string[] {
     .map((path) => `${file} -> ${path}`);
 }
 
-test('every source file imports only what the table of layers allows', () => {
+test('every source file imports only what the layering rules in layers.ts allow', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => /\.(tsx?|mjs)$/.test(file));

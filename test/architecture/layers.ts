@@ -1,7 +1,7 @@
 /**
- * What each part of src/ may import. A file follows the longest key that its path starts with, and may also
- * import from below that key. A path ending in `/` covers a folder and everything below it, `*` stands for one
- * name, and any other entry is a package. A new top-level or engine folder may import nothing until it is listed.
+ * The import rules for src/. Each key is a path prefix (the longest match applies) and lists what files there may
+ * import besides each other: folders (ending in `/`), files or packages. `*` matches one name. Unlisted folders may
+ * import nothing.
  */
 const engine = (...folders: string[]) => [
   'engine/model.ts',
@@ -48,11 +48,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/validation/': [...engine(), 'valibot'],
   'engine/datatypes/': engine(),
   'engine/datatypes/*/': engine('datatypes/record.ts'),
-  // A checker sees only the history, and never a protocol.
+  // A consistency checker may import the operation history, but never a protocol.
   'engine/checker/': engine('history'),
   'engine/checker/*/': engine('history', 'checker/*.ts'),
   'engine/protocol/': [...engine('datatypes', 'validation', 'kernel'), 'valibot'],
-  // A protocol never sees the kernel, the network, a checker or another protocol.
+  // A protocol may not import the simulation kernel, the network, a checker or another protocol.
   'engine/protocol/*/': [
     ...engine('causality', 'datatypes', 'validation', 'kernel/delay.ts'),
     ...engine('protocol/record.ts', 'protocol/delegate-out.ts', 'protocol/state-machine'),

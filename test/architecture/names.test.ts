@@ -24,8 +24,8 @@ const breaches = (file: string, text: string): string[] =>
         );
 
 /**
- * Code outside those folders must look up what a protocol can do in the protocol's record, instead of testing its
- * name.
+ * Code outside the protocol folders must look up a protocol's capabilities in its `ProtocolRecord`, instead of testing
+ * its name.
  */
 test('no source outside the protocol folders names a protocol or compares against a mode name', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' });

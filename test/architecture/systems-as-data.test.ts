@@ -5,7 +5,7 @@ import { SOURCE_FILES } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/** Exempt strings that happen to equal a case study's name, as "file string". */
+/** Strings that equal a case study's name by coincidence and are exempt, as "<file> <string>". */
 const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
 
 interface Node {

@@ -47,7 +47,7 @@ export function textsOf(code: string, file: string): [Language, string][] {
     const type = node.type ?? '';
     if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
     if (type === 'BinaryExpression' || type.startsWith('TS')) {
-      // Skips comparisons and types, but visits the operand of `satisfies` or `as`.
+      // Skips strings in comparisons and types, but visits the operand of `satisfies` or `as`.
       if (node['expression']) visit(node['expression'], language);
       return;
     }

@@ -30,7 +30,7 @@ proved(
 
 proved(`you set how many: ${RUNS} runs of QUORUM/QUORUM, Delhi stops while it is off`, async () => {
   const many = await delhiOff('--mode', 'tunable');
-  // Delhi is cut off for a third of the minute.
+  // Delhi is partitioned for 20 s of the 60 s run, so its availability is at most about 2/3.
   expect(many.metrics['availability.byPlace.delhi']!.max).toBeLessThan(0.7);
   for (const city of ['mumbai', 'bengaluru'])
     expect(many.metrics[`availability.byPlace.${city}`]!.min).toBeGreaterThan(0.95);

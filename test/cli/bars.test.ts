@@ -22,9 +22,9 @@ test(`AP mode stays available at the cost of consistency violations in ${RUNS} r
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`QUORUM/QUORUM makes only the cut-off south unavailable in ${RUNS} runs`, async () => {
+test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${RUNS} runs`, async () => {
   const many = await island('--mode', 'tunable');
-  // The south is cut off for a third of the minute.
+  // The southern sites are partitioned for 20 s of the 60 s run.
   for (const place of SOUTH)
     expect(many.metrics[`availability.byPlace.${place}`]!.max).toBeLessThan(0.7);
   for (const place of NORTH)

@@ -23,7 +23,7 @@ const decide = (...options: string[]) =>
     ...options,
   ]);
 
-test('the report keeps names as text, and its command gives a cell for each level, failure and site', async () => {
+test('the `decide` HTML report escapes site names, and the command it cites gives a result per level, failure and site', async () => {
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toContain('Choose Raft');
@@ -42,25 +42,25 @@ test('the report keeps names as text, and its command gives a cell for each leve
   });
 });
 
-test('exits with 1 if no level fits, and writes no formula into the CSV', async () => {
+test('`decide` exits with 1 if no consistency level qualifies, and its CSV is safe from formula injection', async () => {
   const { stdout, code } = await decide('--levels', 'LOCAL_QUORUM', '--csv');
   expect(code).toBe(1);
   expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
 });
 
-test('refuses to measure the load for a CSV, which has no place for it', async () => {
+test('`decide` rejects --load combined with --csv', async () => {
   const { stdout, stderr, code } = await decide('--load', '--csv');
   expect([stdout, code]).toEqual(['', 2]);
   expect(stderr).toMatch(/--load.*--csv/);
 });
 
-test('exits with 2 and names the pair if a round trip is missing', async () => {
+test('`decide` exits with 2 and names the two sites if their round-trip time is missing', async () => {
   const { stdout, stderr, code } = await command(['decide', table]);
   expect([stdout, code]).toEqual(['', 2]);
   expect(stderr).toContain('=1+1–C is missing');
 });
 
-test('the JSON lists the warnings, also if the sites are chosen', async () => {
+test('`decide --json` lists warnings about the latency table, even with --sites', async () => {
   const uneven = join(folder, 'uneven.csv');
   writeFileSync(uneven, ',A,B\nA,,20\nB,30,\nAverage,30,20\n');
   const options = ['--sites', 'A,B', '--levels', 'raft', '--runs', '1', '--json'];

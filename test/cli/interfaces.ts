@@ -12,7 +12,7 @@ export const interfacesOf = (byName: Readonly<Record<string, readonly string[]>>
     ]),
   );
 
-/** Fake interfaces in which a second loopback address plays the Wi-Fi address. */
+/** Fake network interfaces in which a second loopback address stands in for the Wi-Fi address. */
 export const CLASSROOM = interfacesOf({ lo: ['127.0.0.1'], wlan0: ['127.0.0.2'] });
 
 /** macOS has only 127.0.0.1 unless it is given aliases. */

@@ -1,4 +1,7 @@
-/** Runs the operating commands in a child process, because their worker threads need the built bundle. */
+/**
+ * Runs `simulate --incident`, `battery` and `swarm` in a child process, because their worker threads need the built
+ * bundle.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,7 +49,7 @@ function ownFile(raft: object = {}): string {
   return join(folder, 'shop.json');
 }
 
-test('simulate --incident adds the classes, alerts and measured advice to the report', async () => {
+test('simulate --incident adds failure causes, alerts and simulated recommendations to the report', async () => {
   expect(await commandJson('simulate', ownFile(), '--incident')).toMatchObject({
     operations: { invoked: 1, ok: 0 },
     incident: {
@@ -73,7 +76,7 @@ test('simulate --incident --html prints a page in the chosen language', async ()
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('battery keeps six verdicts for a sound file, and exits with 1 and a link for a broken one', async () => {
+test('`battery` passes all six fault tests for a correct scenario, and exits with 1 and a replay link for a buggy one', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
@@ -90,7 +93,7 @@ test('battery keeps six verdicts for a sound file, and exits with 1 and a link f
   });
 });
 
-test('swarm --scenario says in how many runs it found nothing, and exits with 1 for a violation', async () => {
+test('swarm --scenario reports the number of runs if it finds no violation, and exits with 1 if it finds one', async () => {
   const options = ['swarm', '--scenario', ownFile(), '--runs', '10'];
   const safe = await command(options);
   expect(safe.stdout).toContain('A violation\n  None in 10 runs.');
@@ -112,6 +115,9 @@ test.each([
   [swarm, '--scenario mumbai --serial', '--scenario does not go with --serial'],
   [swarm, '--mode ap', '--mode needs --scenario.'],
   [swarm, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],
-])('refuses bad input with its cause: %#', async (run, line, message) => {
-  await expect(run(line.split(' '))).rejects.toThrow(message);
-});
+])(
+  'the incident and fault-testing commands reject bad input and give the reason: case %#',
+  async (run, line, message) => {
+    await expect(run(line.split(' '))).rejects.toThrow(message);
+  },
+);

@@ -1,6 +1,6 @@
 /**
- * Installs the package into an empty folder with the commands shown in the manual. By default it is packed from
- * the page that `npm test` built. With PROVE=1, `npm pack` builds it, and installing from git is tested too.
+ * Installs the package into an empty folder with the commands shown in the manual. By default the package contains the
+ * app that `npm test` built. With PROVE=1, `npm pack` rebuilds the app, and installing from git is tested too.
  */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, symlinkSync } from 'node:fs';
@@ -77,7 +77,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
   beforeAll(async () => {
     mkdirSync(folder, { recursive: true });
     const install = await installCommand(prepare);
-    // Without the prefix npm would install into any folder above that has a package.json.
+    // Without `--prefix .`, npm would install into any parent folder that has a package.json.
     await shellOrThrow(`${install} --prefix . && chmod -R a-w node_modules`, folder);
   }, LONG);
 
@@ -121,7 +121,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     /^npx cap-local ([a-z]|--version|--help)/.test(command),
   );
   test.each(others)('runs the documented command: $command', async ({ command, code }) => {
-    // Starting npx takes a second, so without PROVE=1 only the first command uses it.
+    // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
     const line =
       PROVE || command === others[0]?.command ? command : command.replace('npx cap-local', direct);
     expect(await shell(line, folder)).toMatchObject({
@@ -181,7 +181,7 @@ test.each(INSTALL_SOURCES)(
   LONG,
 );
 
-test('`engines` allows the same Node versions as Vite', () => {
+test('`engines` in package.json allows the same Node versions as Vite', () => {
   const engines = (folder: string): unknown =>
     JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')).engines;
   expect(engines('.')).toEqual(engines('node_modules/vite'));
@@ -193,6 +193,7 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // When installed into another project, the script does build, and fails here because Vite is missing.
+  // When the package is installed into another project, `prepare` must build. The error about the missing Vite shows
+  // that it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

@@ -29,7 +29,7 @@ async function refusal(...options: string[]): Promise<string> {
 const CUT_AT = 95_800_000;
 const saved = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
 
-test('simulates a saved run up to its last intervention, and a link up to its playhead', async () => {
+test('simulates a run file up to its last intervention, and a share link up to its saved playback position', async () => {
   const file = await simulateJson(put('run.json', saved));
   expect(file.report.simulatedMs).toBe(95_800);
   const link = encodeLink({ run: saved, playhead: 97_000_000 });
@@ -39,7 +39,7 @@ test('simulates a saved run up to its last intervention, and a link up to its pl
   expect([...file.lines, ...linked.lines]).toEqual([]);
 });
 
-test('simulates a run file far enough to cover its saved playhead and its last payment', async () => {
+test('simulates a run file far enough to cover its saved playback position and its last payment', async () => {
   const withPlayhead = await simulateJson(put('kept.json', runFileText(saved, 96_500_000)));
   expect(withPlayhead.report.simulatedMs).toBe(96_500);
   const run = runOf({ interventions: [pay(70_000_000, 'asha', 100)] });

@@ -24,7 +24,7 @@ test('the published schema equals the generated one and the output of the schema
   expect(await command(['schema'])).toEqual({ code: 0, stdout: published, stderr: '' });
 });
 
-test('every schema title and description in the catalogue appears in the published schema', () => {
+test('the published schema includes every title and description from the message catalogue', () => {
   const texts = [...Object.values(schemaDescriptions), ...Object.values(schemaTitles)];
   expect(texts.filter((text) => !published.includes(JSON.stringify(text)))).toEqual([]);
 });
@@ -69,7 +69,8 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
   const paths = fields(RICH);
   // `[]` is left out: the engine treats an empty array as an object without fields.
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
-  // Error kinds that JSON Schema cannot detect. Bad setting paths and strategy values are also beyond it.
+  // Validation errors that JSON Schema cannot express, so the schema may accept a file that the engine rejects with one
+  // of them.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;
   forAll(1_000, fc.constantFrom(...paths), change, (path, value) => {
     const draft = structuredClone(RICH) as unknown as Record<string, unknown>;

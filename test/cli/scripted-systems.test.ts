@@ -11,7 +11,7 @@ import { scratchFolder } from './scratch.ts';
 
 const { folder } = scratchFolder();
 
-/** Long enough for some requests to succeed. Most systems have answered some within 5 s. */
+/** End times for the case studies that need more than the default 5 s for a request to succeed. */
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {

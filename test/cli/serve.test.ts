@@ -159,7 +159,7 @@ test('when bound to loopback, reports that no other device can connect', async (
   expect(await networkOf(urlsIn(printed)[0]!)).toEqual([]);
 });
 
-test('picks up a network that is joined after the server started', async () => {
+test('the server picks up a network interface that comes up after it has started', async () => {
   const interfaces = vi.fn((): Interfaces => {
     throw new Error('not permitted');
   });
@@ -226,7 +226,7 @@ test.each([
   await expect(serve(options)).rejects.toThrow(message);
 });
 
-test('reports the folder in which the built page is missing', async () => {
+test('`serve` names the folder it searched if the built app is missing', async () => {
   await expect(serve(['--port', '0'], folder)).rejects.toThrow(
     `The page is missing from ${folder}`,
   );

@@ -141,7 +141,7 @@ describe('simulate: a single run', () => {
       mode: 'cp',
       traceHash: waiting.traceHash,
     });
-    // Overriding the link's strategy also overrides its mode.
+    // Passing --strategy with a link replaces both the link's strategy and its mode.
     const other = await commandJson<RunReport>(...again, '--strategy', 'guess');
     expect(other.traceHash).toBe(guessing.traceHash);
     const name = 'no-older-than-told';

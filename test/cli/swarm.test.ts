@@ -31,7 +31,7 @@ test('reports an injected bug with a link that reproduces the violation', async 
   expect(code).toBe(1);
 });
 
-test('--table reports the seed that exposes a bug', async () => {
+test('swarm --table reports the seed that exposes an injected bug', async () => {
   const argv = ['swarm', '--table', '--bug', 'hint-for-wrong-copy', '--runs', '3', '--json'];
   const { code, stdout } = await command(argv);
   expect(JSON.parse(stdout)).toEqual([

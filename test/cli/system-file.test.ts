@@ -62,7 +62,7 @@ test('the published case study schema equals the output of `schema --system`', a
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
 });
 
-test('--print includes text in the command’s language, or in all three', async () => {
+test('--print includes a case study’s text in the selected language, or in all three languages', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
   expect(await languages('--lang', 'hi')).toEqual(['hi']);

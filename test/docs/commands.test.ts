@@ -23,9 +23,9 @@ const KINDS = {
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
   suite: /^npm (test|run prove( -- --part \S+)?)$/,
-  /** Run once in `beforeAll`, before the other commands. */
+  /** `npm ci` runs once in `beforeAll`, before the other commands. */
   setup: /^npm ci$/,
-  /** Run by test/cli/package.test.ts. */
+  /** These commands are tested in test/cli/package.test.ts instead. */
   package: /^(npm (pack$|install (PATH|git\+URL))|npx cap-local($| [a-z]| --version| --help))/,
   slow: /^(npm run |(PROVE=1 )?npx (vitest|playwright) )/,
 };
@@ -89,7 +89,7 @@ const WITH_COMMANDS = PAGES.filter((page) => commandsOf(page).length > 0);
 describe.each(WITH_COMMANDS)('commands in $path', (page) => {
   const commands = commandsOf(page);
 
-  // Write out the page's named JSON scenarios, because its commands may refer to those files.
+  // Save the manual page's named JSON examples as files, because its commands may refer to them.
   beforeAll(() => {
     for (const json of blocksOf(page.text, 'json')) {
       const { kind, name = kind === 'decision' ? kind : undefined } = JSON.parse(json);

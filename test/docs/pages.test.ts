@@ -77,7 +77,7 @@ test('every page can be reached from the README', () => {
 
 describe('JSON examples in the engine’s manual, merged into the complete example, parse and run', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // Examples of lessons and metrics are not scenarios, so skip them. test/lesson runs the lesson example.
+  // Skip JSON examples of lessons and metrics, which are not scenarios. test/lesson runs the lesson example.
   const examples = PAGES.filter(({ path }) =>
     /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
   ).flatMap(({ path, text }) =>

@@ -34,7 +34,9 @@ const figure = (within: Locator, label: string): Locator =>
     .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
     .locator('b');
 
-test('one press shows all three modes side by side, without scrolling', async ({ page }) => {
+test('one button press shows the CP, AP and tunable modes side by side, without scrolling', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page, { traffic: true });
   await expect(on.traffic(visit, 'light')).toBeChecked();
   await page.keyboard.press('1');
@@ -61,7 +63,9 @@ test('one press shows all three modes side by side, without scrolling', async ({
   await expectAccessible(page);
 });
 
-test('a cut and a payment apply to all compared runs @prove', async ({ page }) => {
+test('in the side-by-side view, a link cut and a payment apply to all compared runs @prove', async ({
+  page,
+}) => {
   const visit = await compared(page);
   const { words } = visit;
   // Turn off slow motion: only the outcomes matter here.
@@ -114,7 +118,7 @@ test('each compared run shows its correct mode while still being simulated @prov
   await expect(second.getByRole('progressbar')).toBeVisible();
 });
 
-test('the banner shown while viewing the past covers no control @prove', async ({ page }) => {
+test('the banner shown after rewinding the timeline covers no control @prove', async ({ page }) => {
   const visit = await compared(page);
   await page.getByRole('slider').press('ArrowLeft');
   const notice = page.locator('.time-past');

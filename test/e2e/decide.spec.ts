@@ -23,7 +23,7 @@ async function paste(page: Page, table: string): Promise<void> {
   await page.keyboard.insertText(table);
 }
 
-test('four actions lead from the playground to a report of two pages, whose figures the command repeats', async ({
+test('the decision tool prints a two-page report in four user actions, and the CLI reproduces its figures', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -38,7 +38,7 @@ test('four actions lead from the playground to a report of two pages, whose figu
   await on.button({ page }, text.take.print).click();
   await expect(page.locator('body[data-printed]')).toBeAttached();
 
-  // A fast machine may have finished by now, and the button then does nothing.
+  // Stop the simulations. If they have already finished, this click does nothing.
   await page.locator('.grid-progress button').click({ force: true });
   await expect(on.button({ page }, grid.stop)).toHaveCount(0);
   const pdf = await page.pdf({ preferCSSPageSize: true });
@@ -57,7 +57,9 @@ test('four actions lead from the playground to a report of two pages, whose figu
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('a pair that was not measured is named, and typing it starts the runs', async ({ page }) => {
+test('the decision tool names a missing round-trip time, and starts simulating once it is entered', async ({
+  page,
+}) => {
   await page.goto('./?decide');
   await paste(page, ',A,B,C\nA,,20,0\nB,20,,30\nC,,30,');
   await expect(page.getByRole('alert')).toContainText('A–C is missing');
@@ -66,7 +68,7 @@ test('a pair that was not measured is named, and typing it starts the runs', asy
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone a cell lists its cities and opens its run, and Back returns to the grid', async ({
+test('on a phone, a decision grid cell lists per-city results and opens its run, and Back returns to the grid', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

@@ -258,7 +258,7 @@ test('a half-typed name survives Escape, and the draft survives a reload @prove'
   const again = await openEditor(page);
   await unfold(page, again, 'cuts');
   await expect(again.getByText('the-tip', { exact: true })).toBeVisible();
-  // One undo restores the running scenario, after which no draft is stored.
+  // One undo resets the editor to the running scenario, after which no draft is stored.
   await press(page, button(again, en.undo));
   await expect(again.getByText('the-tip', { exact: true })).toHaveCount(0);
   await reloadFreePlay(page);

@@ -62,7 +62,7 @@ async function atEverySize(page: Page, state: string): Promise<string[]> {
   return found;
 }
 
-/** Cuts off both the island city and Navi Mumbai, leaving three partitions. */
+/** Cuts off both South Mumbai and Navi Mumbai, splitting the network into three sides. */
 const THREE_SIDES: Run['interventions'] = [
   ...partitionTimeline().slice(0, 4),
   { kind: 'cut', at: 3_000_001, fibres: MUMBAI_CUTS[2]!.fibres },
@@ -91,7 +91,7 @@ const BROKEN: Run = runOf('ap', {
   ].toSorted((a, b) => a.at - b.at) as Run['interventions'],
 });
 
-/** A run whose list value is too long for the clients' cards and the replicas' value labels. */
+/** A run whose list value is too long to fit in the client boxes and the replicas' value labels. */
 const LISTED: Run = runOf('ap', {
   scenario: 'merging',
   interventions: ['diyas', 'marigolds, 2 kg', 'sweets'].map((item, i) => ({
@@ -113,7 +113,7 @@ const paying = (at: number, client: string, key: string): Run['interventions'][n
   },
 });
 
-/** A pending inter-bank payment with a circuit breaker: the longest status text that a client's card shows. */
+/** A run with the longest client status text: a pending inter-bank payment with a circuit breaker. */
 const PENDING: Run = runOf('cp', {
   scenario: 'upi',
   settings: [{ path: 'strategy', value: 'breaker' }],
@@ -220,7 +220,7 @@ test.describe('layout at every screen and font size', () => {
           3_000_000,
         );
         await expect(page.locator('.system-story')).toBeVisible();
-        // The map is laid out around the scoreboard, which is loaded on demand.
+        // Wait for the lazy-loaded scoreboard, because the map is laid out around it.
         if (scoreboard) await expect(page.locator('.scoreboard')).toBeVisible();
         const found = await atEverySize(page, scenario.name);
         await openPanel(page, 'system');
@@ -284,7 +284,7 @@ test.describe('layout at every screen and font size', () => {
       for (const [state, run, at, more] of STATES) {
         await page.goto('about:blank');
         await openFreePlay(page, `./#${fragmentOf(run, at, more)}`);
-        // The shared-link banner is lazy-loaded.
+        // Wait for the shared-link banner, which is lazy-loaded.
         await expect(page.locator('.lent-sent')).toBeVisible();
         if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);
         else await expect(dashboard({ page, language })).toBeVisible();

@@ -224,13 +224,14 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
   await panel.getByRole('button', { name: hands.weather.take }).press('Enter');
   const disc = page.locator('.storm-disc');
   await expect(disc).toBeFocused();
-  // Move the draggable storm out to sea, where it covers no link, then back.
+  // Move the storm (a draggable area of packet loss) out to sea, where it covers no link, then back.
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowLeft');
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');
   await expect(disc).toHaveAccessibleName(/No cable lies under it/);
   await page.keyboard.press('Enter');
   await expect(disc).toBeFocused();
-  // Move the storm until it is over a cable. How far that is depends on the map's layout, and so on the font.
+  // Move the storm (an area of packet loss) until it covers a link. The distance depends on the map's layout, and so on
+  // the font.
   while (/No cable/.test((await disc.getAttribute('aria-label')) ?? '')) {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowUp');

@@ -64,7 +64,7 @@ test('the built app works from a sub-path, including the worker and Hindi', asyn
     const { requests, troubles: errors } = listen(page);
     await openFreePlay(page, `${url}?embed`);
     await payOnce(page);
-    // The worker that prefetches the other mode uses the same script.
+    // Count distinct URLs, because a second worker, which precomputes the other mode, requests the same script.
     expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
     await openMenu({ page });
     await page.getByRole('button', { name: 'हिन्दी' }).click();
@@ -81,7 +81,7 @@ test('a language’s catalogue loads only when selected, and html[lang] is updat
   page,
 }) => {
   const { requests, troubles: errors } = listen(page);
-  // Deduplicated, because the open panel loads a further chunk per language.
+  // Deduplicate the loaded languages, because the open panel loads a second chunk for each.
   const words = () => [
     ...new Set(requests.flatMap((url) => /\/(hi-latn|hi)-[^/]*\.js$/.exec(url)?.[1] ?? [])),
   ];

@@ -25,7 +25,7 @@ test('the first load, including the worker, is within its size budget', async ({
   expect(total, sizes.join('\n')).toBeLessThanOrEqual(BENCH_GOALS.P9.budget * 1000);
 });
 
-test('shows a notice when the network fails right after the first load @prove', async ({
+test('the app shows a notice when the network fails right after the first load @prove', async ({
   page,
 }) => {
   await page.route(/assets\/(?!index-|engine\.worker-)/, (route) => route.abort());

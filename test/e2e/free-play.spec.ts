@@ -80,7 +80,10 @@ const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
 const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.checked];
 
-/** Asha pays 50, the island city is cut off, Asha tries to pay 400, and Ravi pays 300 and checks his balance. */
+/**
+ * Client Asha pays 50, South Mumbai is partitioned, Asha tries to pay 400, and client Ravi pays 300 and reads his
+ * balance.
+ */
 async function crisis(visit: Visit): Promise<void> {
   const { page } = visit;
   await atSpeed(visit, 1);
@@ -157,7 +160,7 @@ test('each number on the dashboard opens exactly the operations it counts', asyn
   });
 });
 
-test('switching mode replays the same interventions', async ({ page }) => {
+test('switching the consistency mode replays the same faults and payments', async ({ page }) => {
   const visit = await on.freePlay(page);
   await crisis(visit);
   await on.button(visit, words.bar.pause).click();
@@ -181,7 +184,7 @@ test('switching mode replays the same interventions', async ({ page }) => {
       proof.cause.unsent({ ...missed, fibres, holder: 'Nariman Point' }),
     ];
     await expect(why).toContainText(new RegExp(causes.map(escaped).join('|')));
-    // The table lists the common starting payment and the two conflicting ones.
+    // The table lists the payment that both sides started from, and the two conflicting payments.
     await why.getByText(proof.asTable).click();
     await expectRows(visit, [ASHA_50, [asha, pays({ amount: 400 }), words.outcome.paid], RAVI_300]);
   });
@@ -237,7 +240,7 @@ test('Undo, Redo, Repair all and Start again update the run’s interventions @p
   });
 });
 
-test('mode changes update the URL and are undone in order with other actions @prove', async ({
+test('switching the consistency mode updates the URL, and is undone in order with other actions @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

@@ -72,7 +72,7 @@ test('a city’s value label expands to its three replicas by keyboard, and a re
   await expect(page.getByRole('dialog')).toContainText('Delhi 2');
 });
 
-test('@touch one replica of a city can be paused from its own menu @prove', async ({
+test('@touch on the India map, one replica in a city can be paused from that replica’s menu @prove', async ({
   page,
 }, info) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);

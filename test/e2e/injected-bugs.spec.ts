@@ -66,7 +66,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   });
 });
 
-test('the laboratory panel computes its results from runs in the browser @prove', async ({
+test('the laboratory panel computes its experiments’ results by simulating them in the browser @prove', async ({
   page,
 }) => {
   await page.goto('./?lab');
@@ -102,7 +102,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
     ]) {
       await more(page).tap();
       await expect(dialog(page)).toHaveCount(1);
-      // The URL tracks the playhead, so it has changed.
+      // The URL includes the playback position, so it changes while the run plays.
       await expect(page).not.toHaveURL(began);
       await close();
       await expect(dialog(page)).toHaveCount(0);

@@ -31,7 +31,9 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`a partition side’s status fits its label, ${id} @prove`, async ({ page }) => {
+      test(`the status text of each side of a partition fits its label, ${id} @prove`, async ({
+        page,
+      }) => {
         const visit = await on.visit(page, id);
         await on.skip(visit);
         await page.keyboard.press('1');

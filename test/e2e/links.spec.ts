@@ -30,7 +30,7 @@ async function pause(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-test('a link shared from one browser opens in another with the same playhead, hash and balances', async ({
+test('a link shared from one browser opens in another with the same playback position, trace hash and balances', async ({
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();
@@ -86,7 +86,7 @@ test('a shared link fits in 240 characters with five interventions, and in 2,000
   expect(fragment.length).toBeLessThanOrEqual(2_000);
 });
 
-test('a reload restores the same run and playhead @prove', async ({ page }) => {
+test('a reload restores the same run and playback position @prove', async ({ page }) => {
   const run = runOf('ap');
   await openRun(page, run, 1_000_000);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -260,7 +260,7 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
   };
   await open(file({}));
   await expect(toast(page)).toHaveCount(0);
-  // The run starts playing at once. Pause it, because the checks below compare playheads.
+  // The run starts playing at once. Pause it, because the checks below compare playback positions.
   await pause(page);
   const before = await readShareLink(page);
   expect(before.link.run.scenario).toMatchObject({ name: 'mine' });

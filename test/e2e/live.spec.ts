@@ -39,7 +39,7 @@ const MAPS = {
 
 const EVERY_DAY = ['mumbai mouse 1280', 'india touch 360'];
 
-/** Returns the playhead in seconds. */
+/** Returns the current playback position in seconds. */
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
 
@@ -190,8 +190,10 @@ for (const viewport of SIZES) {
           ...(way === 'touch' ? ['@touch-only'] : []),
           ...(EVERY_DAY.includes(`${map} ${way} ${viewport.width}`) ? [] : ['@prove']),
         ];
-        test(`one cut shows what each mode gives up: ${map}, by ${way}`, { tag }, ({ page }) =>
-          tradeOff(new UserDriver(page, way), map),
+        test(
+          `after one link cut, the dashboard shows whether each mode loses consistency or availability: ${map}, by ${way}`,
+          { tag },
+          ({ page }) => tradeOff(new UserDriver(page, way), map),
         );
       }
     }

@@ -89,7 +89,7 @@ for (const viewport of [
   });
 }
 
-test('a link to India never shows the Mumbai map while loading', async ({ page }) => {
+test('a URL for the India scenario never shows the Mumbai map while loading', async ({ page }) => {
   await page.addInitScript(() => {
     const look = (): void => {
       const cables = [...document.querySelectorAll('[data-fibre="harbour"]')];
@@ -110,7 +110,7 @@ test('a link to India never shows the Mumbai map while loading', async ({ page }
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
 });
 
-test('a line joins a client’s card to its map pin on hover, or while its payment is traced @prove', async ({
+test('a line joins a client’s details to its map marker on hover, or while its payment is traced @prove', async ({
   page,
 }) => {
   const lines = () => attributes(page, '.map-tether', 'data-to');
@@ -120,7 +120,7 @@ test('a line joins a client’s card to its map pin on hover, or while its payme
   await expect.poll(lines).toEqual(['asha']);
 });
 
-test('the legend opens by keyboard, and it and the partitioned map pass axe @prove', async ({
+test('the map legend opens by keyboard, and the legend and the partitioned map pass axe @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });

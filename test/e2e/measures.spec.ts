@@ -83,7 +83,7 @@ test('clicking a chart selects that second, and playback continues while the pan
   await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
 });
 
-/** Asha pays, then moves to a replica that never received her payment, and reads from it. */
+/** Client Asha pays, then moves to a replica that never received her payment, and reads from it. */
 const ROAMING: Intervention[] = [
   ...['nariman-point', 'worli', 'andheri', 'vashi'].map((host, i): Intervention => {
     return { kind: 'block', at: 1_600_001 + i, pairs: [[host, 'bkc']] };

@@ -107,7 +107,7 @@ test.describe('on a 360x640 touch screen', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // Only the south's label shows its new status; the map is too short to show the north's as well.
+    // Only the southern side's label shows its new status; the map is too short to show both.
     await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);
@@ -141,11 +141,11 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`controls measure 44 px on the first screen and 24 px in the compact client rows: ${name} @prove`, async ({
+    test(`controls measure at least 44 px on the first screen and 24 px in the compact client rows: ${name} @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);
-      /** Measure all controls in one evaluation, because the app replaces the static first frame's controls. */
+      /** Measure all controls in one evaluation, because the app replaces the pre-rendered ones at startup. */
       const expectRoom = async (pressed: Locator, least: number): Promise<void> => {
         await expect(pressed.first()).toBeVisible();
         const sides = await pressed.evaluateAll((all) =>

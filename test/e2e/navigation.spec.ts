@@ -67,7 +67,7 @@ for (const [language, width, height] of [
 
   for (const [place, reach] of Object.entries(places)) {
     const prove = language === 'hi' && /opening|gallery|lesson/.test(place) ? '' : ' @prove';
-    test(`the India map, case studies and lessons are one press away from ${place}, ${language} at ${width} px${prove}`, async ({
+    test(`the India map, case studies and lessons are one click away from ${place}, ${language} at ${width} px${prove}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -185,7 +185,7 @@ test('switching maps keeps the mode and traffic level', async ({ page }) => {
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('gallery cards draw their maps and values once in view, before any preview has been simulated', async ({
+test('case study tiles in the gallery draw their maps and values once in view, before any preview is simulated', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');

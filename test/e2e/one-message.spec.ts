@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const PAID_AT = 1_000_001;
 const { message } = hands;
 
-/** Opens a run in which Asha's payment is in flight from her replica to the leader. */
+/** Opens a run in which client Asha's payment is in flight from her replica to the leader. */
 async function paying(page: Page): Promise<void> {
   const run = runOf('cp', { interventions: [pay(PAID_AT, 'asha', 400)] });
   await openRun(page, run, PAID_AT + 12_000);

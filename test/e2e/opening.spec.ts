@@ -48,7 +48,7 @@ const byKeyboard = ({ page }: Visit): OpeningActions => {
   return { cut: enter, pay: enter, rule: enter, repair: enter, end: enter, next: null };
 };
 
-/** Replaces the non-breaking spaces that the page puts before amounts, to compare with the catalogue. */
+/** Replaces the non-breaking spaces before amounts, so that page text matches the message catalogue. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
 /** Adds a `next` action that presses Next, because with reduced motion the guided intro never advances by itself. */
@@ -59,7 +59,8 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // The step may advance between the check and the click, so swallow a click that comes too late.
+    // The intro may advance by itself just before the click, which would then skip a step. Swallow the click if that
+    // has happened.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
       const swallow = (event: Event): void => {
@@ -85,7 +86,7 @@ test.describe('the guided intro, animated', () => {
     await playOpening(visit, byTouch(visit));
   });
 
-  // Only with PROVE=1: the reduced-motion tests below press the same keys.
+  // Run this test only with PROVE=1, because the reduced-motion tests below press the same keys.
   if (EVERY)
     test('plays to the closing screen with the Enter key alone, in Hindi', async ({ page }) => {
       const visit = await on.visit(page, 'hi');
@@ -113,8 +114,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
       const visit = await on.visit(page, id);
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
       const actions = byKeyboard(visit);
-      // Check and press Enter in one browser task, so that a press meant for Next cannot trigger the following
-      // step's action.
+      // Check the caption and press Enter in one browser task, so that the intro cannot advance in between.
       const next = (unless: string | null) =>
         page.evaluate(
           ([label, sentence]) => {
@@ -157,7 +157,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Stepping through every message of the two operations would take twice as many presses.
+  // The intro skips some messages: stepping through all of them would take twice as many presses.
   expect(all.length).toBeLessThan(13);
 });
 
@@ -168,7 +168,9 @@ for (const viewport of [
   test.describe(`without JavaScript, ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 
-    test('the static first frame shows the map, balances, languages and Skip', async ({ page }) => {
+    test('the pre-rendered HTML shows the map, balances, language choices and Skip button', async ({
+      page,
+    }) => {
       const visit: Visit = { page, words: en, language: 'en' };
       await page.goto('/');
       await expect(on.caption(visit)).toHaveText(en.opening.hello);

@@ -20,7 +20,7 @@ async function openOperate(page: Page, view?: keyof typeof says.views): Promise<
   if (view) await press(page, says.views[view]);
 }
 
-test('Operate shows the alerts of a partition, and prints its incident report with advice', async ({
+test('the Operate panel shows the alerts raised by a partition, and prints an incident report with advice', async ({
   page,
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
@@ -71,7 +71,9 @@ test('the dashboard opens a report that accounts for its figures, and a count op
   await expect(panel).toContainText(words.operations.of({ n }));
 });
 
-test('a broken test of the battery opens its run @prove', async ({ page }) => {
+test('a failed test in the fault-test suite (`battery`) opens the run that failed @prove', async ({
+  page,
+}) => {
   const settings = [{ path: 'strategy', value: 'hasty' }];
   await openRun(
     page,

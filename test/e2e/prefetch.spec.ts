@@ -12,7 +12,7 @@ test('switching to a prefetched mode and back reuses each mode’s worker @prove
 }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
-    /** The modes loaded by each worker. */
+    /** The consistency modes that each worker has loaded. */
     const hosted = new Map<Worker, Set<string>>();
     window.Worker = class extends Worker {
       override postMessage(message: ToWorker, transfer?: object): void {

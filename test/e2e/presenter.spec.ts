@@ -38,7 +38,7 @@ test('a presentation remote steps forward and back through the guided intro @pro
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
-  // Entering presenter view restarts the guided intro, whose closing screen is then an ordinary step.
+  // Entering presenter view restarts the guided intro from its first step.
   const stage = page.locator('main.stage');
   await expect(page.getByRole('button', { name: words.buttons.next, exact: true })).toBeVisible();
   await expect(stage).toHaveAttribute('data-beat', 'hello');
@@ -64,7 +64,7 @@ test('in free play, a presentation remote steps forward and back through events 
   await on.button({ page }, words.bar.more).click();
   await page.getByRole('button', { name: new RegExp(`^${words.doors.room}`) }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(1);
-  // If no event is coming, the caption announces what the next press will do.
+  // With no event to step to, the first key press only announces the next demo step.
   await page.keyboard.press('PageDown');
   await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
   const play = page.getByRole('button', { name: words.bar.play, exact: true });
@@ -85,8 +85,8 @@ test('in free play, a presentation remote steps forward and back through events 
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // Stepping back to the cut shows a short caption, and the "viewing the past" banner covers no label of a
-  // partition side.
+  // After stepping back to the link cut, the caption is short and the "viewing the past" banner covers neither side's
+  // label.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();
@@ -132,8 +132,7 @@ test('a presentation remote alone drives the 20-minute talk from start to end @p
     if (asked || gate) await page.keyboard.press('PageDown');
     if (asked) await expect(page.getByText(bet.runSays)).toBeInViewport({ timeout: 60_000 });
     await expect(page.locator('.lesson-on')).not.toHaveText(text.skip, { timeout: 60_000 });
-    // After a step that waits for a user action, the lesson may advance by itself, so press only if it is still on
-    // that step.
+    // The lesson may already have advanced by itself, so press only if it is still on this step.
     const where = await page.locator('.lesson-where').innerText();
     if (where.includes(`· ${index + 1} `)) await page.keyboard.press('PageDown');
   }

@@ -9,7 +9,7 @@ import { openMenu } from './steps/page.ts';
 
 export { ISLAND as ISLAND_CITY, pay, simulated as replayed };
 
-/** A payment, a cut, two competing payments and a repair over about 5 s, starting at `from`. */
+/** Returns a payment, a partition, two competing payments and a repair, over about 5 s from `from`. */
 export function partitionTimeline(from: Micros = 0): Intervention[] {
   return [
     pay(from + 1_200_001, 'asha', 100),
@@ -58,7 +58,7 @@ interface Shared {
   readonly link: LinkContent;
 }
 
-/** Reads the page's current share link, retrying until it includes the hash of the trace up to the playhead. */
+/** Reads the current share link, retrying until it includes the trace hash at the playback position. */
 export async function readShareLink(page: Page): Promise<Shared> {
   let found = await offered(page);
   await expect(async () => {
@@ -72,7 +72,7 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // By default a link includes other branches only while one is being compared.
+  // By default a share link includes other timeline branches only while one is being compared.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();

@@ -76,7 +76,7 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
     expect(text.bottom, text.says).toBeLessThanOrEqual(picture.height);
   }
 
-  // The PNG must be at least 1920 px wide and contain the yellow of the five value labels.
+  // The PNG must be at least 1920 px wide and contain the yellow of the five replicas' value labels.
   const pixels = await elsewhere.evaluate(async (data) => {
     const image = new Image();
     image.src = `data:image/png;base64,${data}`;

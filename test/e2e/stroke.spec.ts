@@ -48,7 +48,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   }
 }
 
-test('each named cut can be made with one straight mouse drag across its links', async ({
+test('each predefined partition can be made with one straight mouse drag across its links', async ({
   page,
 }) => {
   await strokeEachNamedCut(await on.freePlay(page), mouse(page));
@@ -60,7 +60,7 @@ for (const viewport of [
 ]) {
   test.describe(`cutting links by dragging at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport });
-    test('each named cut can be made with one straight swipe across its links @touch-only @prove', async ({
+    test('each predefined partition can be made with one straight swipe across its links @touch-only @prove', async ({
       page,
     }) => {
       await strokeEachNamedCut(await on.freePlay(page), await finger(page));
@@ -81,7 +81,9 @@ test('after a cut that causes no partition, the page names the link that still j
   await expectCut(visit, two);
 });
 
-test('Escape cancels a cutting drag, and so does retracing it @prove', async ({ page }) => {
+test('a link-cutting drag is cancelled by Escape, or by dragging back along it @prove', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const pen = mouse(page);
@@ -130,14 +132,14 @@ test('a cut that causes no partition reroutes messages, and a toast shows the ex
   const { words } = visit;
   await draw(mouse(page), await lineAcross(page, ['mahim-causeway']));
   await expectCut(visit, ['mahim-causeway']);
-  // The detour Worli - Nariman Point - BKC takes 17 + 20 ms; the causeway took 16 ms.
+  // The detour Worli - Nariman Point - BKC takes 17 + 20 ms; the link that was cut took 16 ms.
   const via = placeName(words, 'nariman-point');
   await expect(page.getByText(words.notices.rerouted({ via, extra: 21_000 }))).toBeVisible();
   await expect(on.caption(visit)).toHaveText(words.free.rerouted({ cables: 1 }));
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
-  // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the rail link took 20 ms.
+  // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the link that was cut took 20 ms.
   const more = {
     via: placeName(words, 'vashi'),
     extra: 24_000,

@@ -13,7 +13,10 @@ const PHONE = { width: 360, height: 640 };
 
 /** Selects the overlays on the map, the side column's sections and the bar. */
 const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
-/** The same for runs side by side. Their maps are left out: on a phone all but one are scrolled out of the window. */
+/**
+ * Selects the layout regions of the side-by-side view. Maps are omitted: on a phone all but one are scrolled out of
+ * view.
+ */
 const COMPARED_PARTS = '.lanes-head > *:not(h1), .lanes-track, .lanes-ends, .bar';
 
 /** Lists the parts that overlap another, extend beyond the window, or have overflowing text. */
@@ -75,7 +78,7 @@ const pattern = (template: string): string =>
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
-  // All systems share one page, so a register and a flow stand for them in `npm test`.
+  // All case studies share one UI, so `npm test` checks just two: one with a register, one with multi-step payments.
   const tag = ['trains', 'upi'].includes(scenario.name) ? '' : ' @prove';
   test(`${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
     page,

@@ -26,7 +26,7 @@ const step = (page: Page, field: 'write' | 'read', way: 'fewer' | 'more'): Locat
 const shares = (write: number, read: number, shared: number): string =>
   text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
-/** Opens a CP run in which the island city is partitioned and both clients have tried to pay. */
+/** Opens a CP run in which South Mumbai is partitioned and both clients have tried to pay. */
 async function inCrisis(page: Page): Promise<Visit> {
   await openRun(page, runOf('cp'), 4_000_000);
   const visit = visiting(page);

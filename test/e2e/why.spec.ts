@@ -27,7 +27,7 @@ const look: Intervention = {
   act: { kind: 'check', key: 'wallet' },
 };
 
-/** Asha pays before the cut is detected, so her replication message is lost and Ravi gets a stale read. */
+/** Client Asha pays before the cut is detected, so her write is not replicated and client Ravi gets a stale read. */
 const LOST_REPLICATION = runOf('ap', {
   interventions: [
     { kind: 'cut', at: 1_600_000, fibres: ISLAND_CITY },

@@ -1,6 +1,6 @@
 /**
- * Kills the page's workers at random times and checks that playhead, hash and branches are restored. Recovery time
- * depends on the machine, so it is reported but not asserted.
+ * Kills the app's workers at random times and checks that playback position, trace hash and timeline branches are
+ * restored. Recovery time depends on the machine, so it is reported but not asserted.
  */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
@@ -16,7 +16,7 @@ type Watched = Worker & { shownMs?: number };
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */
 async function trackWorkers(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    // Disable the mode prefetcher: its frames would be mistaken for those of the displayed run.
+    // Disable the worker that precomputes other modes: its frames would be mistaken for the displayed run's.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
     const born: Watched[] = [];
     const Real = window.Worker;
@@ -62,7 +62,7 @@ const LEFT: LinkBranch = {
   shownUntil: 4_000_000,
 };
 
-test('restores playhead, hash and branches after the worker is killed at random times @prove', async ({
+test('playback position, trace hash and branches are restored after the worker is killed at random times @prove', async ({
   page,
 }, info) => {
   await trackWorkers(page);
@@ -88,7 +88,7 @@ test('restores playhead, hash and branches after the worker is killed at random 
   info.annotations.push({ type: 'back after', description });
 });
 
-test('restores the playhead when the worker is killed soon after opening a run of 200,000 events @prove', async ({
+test('the playback position is restored if the worker is killed soon after opening a run of 200,000 events @prove', async ({
   page,
 }, info) => {
   await trackWorkers(page);

@@ -27,7 +27,7 @@ async function paceFrames(page: Page, gaps: readonly number[]): Promise<void> {
   }, gaps);
 }
 
-test('the hash matches Node at 30, 60 and 144 Hz, and with jitter on a throttled CPU @prove', async ({
+test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with frame jitter on a throttled CPU @prove', async ({
   browser,
 }) => {
   const run = runOf('ap');
@@ -55,11 +55,11 @@ test('the hash matches Node at 30, 60 and 144 Hz, and with jitter on a throttled
   );
 });
 
-test('an unresponsive worker is replaced, and the run continues from the same playhead @prove', async ({
+test('an unresponsive worker is replaced, and the run continues from the same playback position @prove', async ({
   page,
 }) => {
   await page.addInitScript(() => {
-    // Disable the mode prefetcher: its frames would be mistaken for those of the displayed run.
+    // Disable the worker that precomputes other modes: its frames would be mistaken for the displayed run's.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
     /** The worker that hosts the displayed run. */
     let hosting: Worker;

@@ -193,7 +193,9 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   await expect(whole(visit)).toHaveCount(0);
 });
 
-test('the guided intro resets the zoom when it prompts for the cut @prove', async ({ page }) => {
+test('the guided intro resets the map’s zoom when it prompts the user to cut the links @prove', async ({
+  page,
+}) => {
   const visit = await on.visit(page);
   await expect(on.caption(visit)).toContainText('Asha');
   const stage = page.locator('main.stage');

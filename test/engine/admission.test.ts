@@ -1,4 +1,4 @@
-/** Client retries, the waiting room, and a queue bound that counts only requests. */
+/** Tests client retries, the waiting room (admission control), and host queues bounded by request count. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
@@ -20,7 +20,7 @@ function ran(
   return Object.assign(run, { read: (reading: Reading) => evaluate(reading, run).value });
 }
 
-/** Clients with a deadline of 500 ms, who retry after 1 s and then after 2 s. */
+/** Builds a scenario whose clients time out after 500 ms and retry after 1 s, then after 2 s. */
 function retrying(id: 'same' | 'new', service: Partial<ServiceSettings> = {}): Scenario {
   const scenario = triangle({
     mode: 'cp',
@@ -44,7 +44,7 @@ const rate = (at: number, value: number): Intervention => ({
   value,
 });
 
-/** `clients` clients who each pay ₹1 every `gap` ms from 2 s to `end`. */
+/** Builds a scenario with `clients` background clients, each paying ₹1 every `gap` ms from 2 s to `end`. */
 function crowded(
   clients: number,
   gap: number,
@@ -69,7 +69,7 @@ function crowded(
 
 describe('retries', () => {
   test.each(['cp', 'ap'] as const)(
-    'under %s, a lost answer is paid once with the same id, and twice with a new one',
+    'under %s, a payment retried after a lost reply is debited once with the same request id, and twice with a new id',
     (mode) => {
       const [same, fresh] = (['same', 'new'] as const).map((id) =>
         ran(retrying(id, { mode }), 6000, [pays(2000, 'north', 100), dropAnswer]),
@@ -83,7 +83,7 @@ describe('retries', () => {
     },
   );
 
-  test('a second debit is counted for the retry, and not for a later payment', () => {
+  test('the `repeatedDebits` metric counts a retry that debits again, but not a later separate payment', () => {
     const ledger = retrying('new', { keys: { stock: { kind: 'ledger' } } });
     const run = ran(ledger, 7000, [pays(2000, 'north', 100), dropAnswer, pays(6000, 'north', 100)]);
     expect(evaluate({ measure: 'repeatedDebits' }, run).operations).toEqual([run.history[1]!.id]);
@@ -95,7 +95,7 @@ describe('retries', () => {
     );
   });
 
-  test('pauses follow the backoff within 20 %, and the client stops after the last', () => {
+  test('retry delays follow the backoff schedule within 20 %, and the client stops after the last one', () => {
     const { history } = ran(retrying('new'), 20_000, [crash(1000), pays(2000, 'north', 1)]);
     expect(history.map(({ why }) => why)).toEqual(Array(3).fill('replica-down'));
     for (const i of [1, 2]) {
@@ -105,7 +105,7 @@ describe('retries', () => {
     }
   });
 
-  test('an operation fails only if every try was refused', () => {
+  test('an operation counts as failed only if every attempt was rejected', () => {
     const paid = pays(2000, 'north', 1);
     expect(outcomes(ran(retrying('same'), 9000, [crash(1000), paid]))).toEqual(['failed']);
     expect(outcomes(ran(retrying('same'), 9000, [paid, dropAnswer, crash(2600)]))).toEqual([
@@ -118,7 +118,7 @@ describe('retries', () => {
   });
 
   test.each(['same', 'new'] as const)(
-    'a client in its backoff takes no other request (%s id)',
+    'a client that is waiting to retry starts no other request (%s id)',
     (id) => {
       const run = ran(retrying(id), 2500, [crash(1000), pays(2000, 'north', 1)]);
       expect(run.congestion.retrying).toEqual([0]);
@@ -126,7 +126,7 @@ describe('retries', () => {
     },
   );
 
-  test('under overload, the same id debits each answered payment once and no refused one', () => {
+  test('under overload, retries with the same id debit each acknowledged payment once, and no rejected payment', () => {
     const retry = { backoff: [100, 400, 800, 1600, 3200].map(ms), id: 'same' as const };
     const run = ran(crowded(90, 500, 2499, { serviceMicros: ms(10), retry }), 15_000);
     expect(run.read({ measure: 'requests', retried: true })).toBeGreaterThan(30);
@@ -139,7 +139,7 @@ describe('retries', () => {
 describe('the waiting room', () => {
   const room = { waitingRoom: { rate: 20 } };
 
-  test('lets requests in at its rate, in order of arrival, and loses none', () => {
+  test('admits requests at its configured rate, in arrival order, and loses none', () => {
     const free = ran(crowded(30, 500, 3999, {}), 9000);
     const run = ran(crowded(30, 500, 3999, {}, room), 4000);
     expect(run.history.length + run.read({ measure: 'waiting' })!).toBe(120);
@@ -154,7 +154,7 @@ describe('the waiting room', () => {
     expect(run.read({ measure: 'availability' })).toBe(1);
   });
 
-  test('a timeline entry opens it, and rate 0 lets everybody in', () => {
+  test('a timeline entry can turn it on, and a rate of 0 admits all requests', () => {
     const run = ran(
       crowded(30, 500, 5999, {}, { timeline: [rate(3000, 10), rate(5000, 0)] }),
       4999,
@@ -166,7 +166,7 @@ describe('the waiting room', () => {
     expect(run.intervene(rate(8000, 0))).toEqual({ kind: 'changes-nothing' });
   });
 
-  test('a phone waits its turn, and its deadline starts when it is let in', () => {
+  test('a client’s request waits its turn, and its timeout starts only when it is admitted', () => {
     const scenario = crowded(60, 500, 2499, {}, room);
     scenario.clients[0]!.deadline = ms(100);
     const [paid] = ran(scenario, 9000, [pays(2500, 'north', 5)]).hands;
@@ -174,7 +174,7 @@ describe('the waiting room', () => {
     expect(paid!.finishedAt).toBeGreaterThan(ms(5000));
   });
 
-  test('passes over a client that still waits for an answer', () => {
+  test('skips a client whose previous request is still awaiting a reply', () => {
     const paused: Intervention = { kind: 'pause', at: ms(1000), host: 'north' };
     const run = ran(crowded(3, 100, 3000, { mode: 'ap' }, { waitingRoom: { rate: 1000 } }), 3100, [
       paused,
@@ -183,26 +183,29 @@ describe('the waiting room', () => {
     expect(run.read({ measure: 'ok' })).toBe(20);
   });
 
-  test.each(['same', 'new'] as const)('a clone goes on as the original does (%s id)', (id) => {
-    const service = { serviceMicros: ms(10), retry: { backoff: [ms(200), ms(400)], id } };
-    const hosts = HOSTS.map((host) => ({
-      id: host,
-      site: host,
-      queue: 4,
-      queueCounts: 'requests' as const,
-    }));
-    const scenario = crowded(60, 500, 4000, service, { hosts, waitingRoom: { rate: 80 } });
-    const run = ran(scenario, 3000);
-    expect(Math.min(run.congestion.waiting, run.congestion.retrying.length)).toBeGreaterThan(0);
-    const [clone, whole] = [run.clone(), ran(scenario, 8000)];
-    for (const each of [run, clone]) {
-      each.runUntil(ms(8000));
-      expect([each.traceHash(), each.congestion]).toEqual([whole.traceHash(), whole.congestion]);
-    }
-  });
+  test.each(['same', 'new'] as const)(
+    'a cloned simulation continues exactly like the original (retries with %s id)',
+    (id) => {
+      const service = { serviceMicros: ms(10), retry: { backoff: [ms(200), ms(400)], id } };
+      const hosts = HOSTS.map((host) => ({
+        id: host,
+        site: host,
+        queue: 4,
+        queueCounts: 'requests' as const,
+      }));
+      const scenario = crowded(60, 500, 4000, service, { hosts, waitingRoom: { rate: 80 } });
+      const run = ran(scenario, 3000);
+      expect(Math.min(run.congestion.waiting, run.congestion.retrying.length)).toBeGreaterThan(0);
+      const [clone, whole] = [run.clone(), ran(scenario, 8000)];
+      for (const each of [run, clone]) {
+        each.runUntil(ms(8000));
+        expect([each.traceHash(), each.congestion]).toEqual([whole.traceHash(), whole.congestion]);
+      }
+    },
+  );
 });
 
-test('a short queue that counts only requests answers what it admits, and counts what it refuses', () => {
+test('a short host queue that counts only client requests answers all it admits, and counts its rejections', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);
@@ -222,11 +225,14 @@ describe('validation', () => {
     [{ timeline: [rate(1, 100_001)] }, 'timeline.0.value'],
     [triangle({ retry: { backoff: [5], id: 'same' } }), 'services.main.retry.backoff.0'],
     [triangle({ retry: { backoff: [], id: 'other' as never } }), 'services.main.retry.id'],
-  ])('refuses bad input, case %#, at its field', (more, path) => {
-    expect(parseScenario({ ...triangle({}), ...more })).toMatchObject({ problem: { path } });
-  });
+  ])(
+    'rejects an invalid retry or waiting room setting and names the field, case %#',
+    (more, path) => {
+      expect(parseScenario({ ...triangle({}), ...more })).toMatchObject({ problem: { path } });
+    },
+  );
 
-  test('a setting with * changes every client that begins so, and is refused if there is none', () => {
+  test('a setting path with * applies to every client with that id prefix, and is rejected if none matches', () => {
     const under = (path: string) =>
       resolveScenario(
         runOf({ scenario: crowded(2, 500, 3000, {}), settings: [{ path, value: 7000 }] }),

@@ -70,7 +70,7 @@ describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode)
       expect(configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] })).toEqual(
         configOf({ scenario, mode }),
       );
-      // Only cassandra-india sets its own consistency levels, which override those of AP's defaults.
+      // Only `cassandra-india` sets its own consistency levels, which override the AP defaults.
       const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
       expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
         own.map((level) => `services.main.${level}`),

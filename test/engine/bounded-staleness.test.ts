@@ -42,14 +42,14 @@ const CUT: Intervention[] = [
 test('a read’s reported age is near zero when connected, and grows with the partition', () => {
   const reads = played(scenarioWith({ age: true }, CUT)).filter(({ op }) => op.f === 'read');
   const ages = reads.map((read) => (read.invokedAt - asOf(read)!) / SECOND);
-  // At most one heartbeat round trip plus one heartbeat interval.
+  // The reported age is at most one heartbeat round trip plus one heartbeat interval.
   for (const i of [0, 1, 4]) expect(ages[i]).toBeLessThan(0.15);
   expect(ages[2]).toBeCloseTo(3, 0);
   expect(ages[3]).toBeCloseTo(6, 0);
   expect(reads.map(({ seen }) => seen?.data)).toEqual([600, 600, 600, 600, 500]);
 });
 
-test('reads and payments fail once a replica may be staler than darkAfter', () => {
+test('reads and payments fail once a replica’s staleness may exceed the `darkAfter` limit', () => {
   const timeline = [...CUT, pay(12 * SECOND, 'c', 100)];
   const there = played(scenarioWith({ darkAfter: 5 * SECOND }, timeline)).filter(
     ({ client }) => client === 2,

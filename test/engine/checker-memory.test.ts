@@ -56,7 +56,7 @@ test('after a mode switch, a pre-switch version is readable until a newer one is
   ).toBe(7);
 });
 
-test('the checker accepts an unknown version only once, and only if written before the mode switch', () => {
+test('the checker accepts a version it never saw written only once, and only if it predates the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

@@ -17,7 +17,7 @@ interface Clocks {
   readonly acts: readonly Intervention[];
 }
 
-/** Returns the measures of a run on three fully connected replicas, with Asha at the first and Ravi at the second. */
+/** Returns the metrics of a run on three fully connected replicas, with clients Asha and Ravi at the first two. */
 function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   const fibre = (a: string, b: string) =>
     ({ id: `${a}-${b}`, a, b, latency: { kind: 'constant', micros: ms(5) } }) as const;
@@ -47,7 +47,7 @@ function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
 
 describe('Raft leases', () => {
   const ALONE = ['worli-bkc', 'worli-vashi'];
-  /** The leader, Worli, is isolated at 3 s. Ravi pays once the others have a new leader, then Asha reads. */
+  /** The leader (at Worli) is isolated at 3 s. Client Ravi pays once there is a new leader, then client Asha reads. */
   const read = (raft: RaftScenarioSettings, drifts: readonly number[], more: Intervention[] = []) =>
     measured({
       drifts,

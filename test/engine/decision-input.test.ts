@@ -88,7 +88,7 @@ describe('a table of round trips', () => {
       'two tables':
         'Source,Mumbai\nDelhi,30\nBengaluru,25\n\nSource,Delhi\nMumbai,30\nBengaluru,40.5',
     }),
-  )('is the same matrix with %s', (_, text) => {
+  )('parses to the same latency matrix when written with %s', (_, text) => {
     expect(pasted(text).names.toSorted()).toEqual(CITIES.toSorted());
     expect(pasted(text, CITIES)).toMatchObject({ roundTripsMs: MATRIX, warnings: [] });
   });
@@ -115,11 +115,11 @@ describe('a table of round trips', () => {
     ],
     ['a corner that may be a site', 'A,B,C\nB,10\nC,25,20', 'Line 1: is “A” a data centre?'],
     ['no names', '0,30\n30,0', 'No table of round trips'],
-  ])('is refused, with the place, for %s', (_, text, message) => {
+  ])('is rejected, with the location of the error, for %s', (_, text, message) => {
     expect(() => pasted(text)).toThrow(message);
   });
 
-  test('warns of directions that differ, and of a time that light cannot make', () => {
+  test('warns about asymmetric round-trip times, and about a time faster than light', () => {
     const { roundTripsMs, warnings } = pasted(',Mumbai,Delhi\nMumbai,2,8\nDelhi,10,');
     expect(roundTripsMs).toEqual([
       [2, 9],
@@ -131,12 +131,12 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('names the corner of a lower triangle as left out if the diagonal is plausible', () => {
+  test('reports the corner cell of a triangular table as skipped if the diagonal holds plausible local latencies', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
 
-  test('warns if round trips have slipped into the diagonal', () => {
+  test('warns if times between sites appear to have shifted into the diagonal', () => {
     const { warnings } = pasted('\tB\tC\nB\t30\nC\t25\t40');
     expect(warnings).toEqual([
       expect.stringContaining('within B, 30 ms, is longer than the one to C'),
@@ -144,7 +144,7 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('of fifty regions, reads only the chosen ones, and refuses them all', () => {
+  test('with fifty regions, is read for a chosen subset, and rejected as too large without one', () => {
     const names = [
       'Central India',
       'Singapore',
@@ -163,7 +163,7 @@ describe('a table of round trips', () => {
     expect(() => pasted(text, ['Pune', 'Singapore'])).toThrow('no “Pune”');
   });
 
-  test('knows India’s cloud regions by name', () => {
+  test('maps the names of India’s cloud regions to cities', () => {
     const names = [
       'ap-south-1',
       'Asia Pacific (Hyderabad)',
@@ -189,7 +189,7 @@ describe('a decision file', () => {
       1,
     );
 
-  test('estimates the round trips that it leaves out, and says so', () => {
+  test('gets estimates for the round-trip times that it omits, and they are reported as estimates', () => {
     const { decision, warnings } = fromFile(
       fileOf({ data: 'Stock', deadline: '250 ms', levels: ['raft'] }),
     );
@@ -215,18 +215,18 @@ describe('a decision file', () => {
     [{ sites: Array.from({ length: 17 }, (_, i) => ({ id: `s${i}` })) }, /sites.*16/],
     [{ levels: ['QUORUMM'] }, /line 13.*QUORUMM/],
     [{ hours: { off: 8000, storm: 800 } }, 'more than a year'],
-  ])('is refused for %j', (more, message) => {
+  ])('is rejected if it contains %j', (more, message) => {
     expect(() => fromFile(fileOf(more))).toThrow(message);
   });
 
-  test('survives being saved and being sent as a link', () => {
+  test('is unchanged by saving and reloading it, or by sharing it as a link', () => {
     const file = { ...DEFAULT_DECISION, deadline: 123_456, keys: 7 };
     expect(valueOf(files.readDecisionFile(files.decisionText(file)))).toEqual(file);
     expect(JSON.parse(decodeDecision(encodeDecision(file))!)).toEqual(file);
     expect(decodeDecision(encodeDecision(file).slice(0, -9))).toBeNull();
   });
 
-  test('opens from a link of the first release', () => {
+  test('can still be opened from a link made by the first release', () => {
     const link = '1.G-hEgF8VSurAqhIYwViTjbGBjpFprE40kAbzTQyAHCNTIA3mj6YlGqQlAA';
     expect(fromFile(decodeDecision(link)!).decision).toMatchObject({
       data: 'money',

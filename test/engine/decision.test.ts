@@ -21,7 +21,7 @@ const decisionWith = (change: Partial<DecisionInput> = {}): DecisionInput => ({
   ...change,
 });
 
-/** One level's cells for these failures, from seed 1. */
+/** Simulates one consistency level (`row`) under the failures `ids` with seed 1, and returns the results. */
 function cellsOf(plan: GridPlan, row: number, ids = plan.columns.map(({ id }) => id)) {
   const { run, failures } = plan.rows[row]!;
   const chosen = ids.map((id) => failures[plan.columns.findIndex((one) => one.id === id)]!);
@@ -37,7 +37,10 @@ const cell = (level: DecisionLevel, failure: string) =>
 
 describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG }, () => {
   const NO = Infinity;
-  /** One round to the fifth nearest of nine replicas, and Raft led from Mumbai, calculated from the round trips. */
+  /**
+   * Each row: a failure, then the expected latency in ms per city for one quorum round (5 of 9 replicas), then for Raft
+   * led from Mumbai.
+   */
   const CALCULATED = [
     ['none', [25, 30, 25], [25, 55, 50]],
     ['off:Mumbai', [NO, 40, 40], null],
@@ -49,7 +52,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
   ] as const;
 
   test.each(CALCULATED)(
-    'each level is within 1.5 ms of the calculation with %s',
+    'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s',
     (failure, round, led) => {
       const times = (rounds: number) => round.map((ms) => rounds * ms);
       const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -78,13 +81,13 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     },
   );
 
-  test('for money, the levels that lose writes are struck out, and latency decides between the others', () => {
+  test('for monetary data, levels that lose writes are ruled out, and latency decides between the rest', () => {
     const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
     expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
     expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
   });
 
-  test('the recommendation changes at the hours that it names', () => {
+  test('the recommended level changes at the reported threshold of failure hours', () => {
     const { rival } = engine.recommend(plan, grid());
     const chosenAt = (hours: number) => {
       const decision = decisionWith({ hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours } });
@@ -97,7 +100,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     ]);
   });
 
-  test('a level without the guarantee is struck out even if no run broke it, and the nearest are named', () => {
+  test('a level that lacks the required guarantee is ruled out even if no run violated it, and the closest levels are listed', () => {
     const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
     const rows = plan.rows.slice(2).toReversed();
     const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [grid()[3]!, clean]);
@@ -113,9 +116,10 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
   });
 
-  test('two levels cost the same at their break-even', () => {
+  test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
     const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-    // The runs of one seed may lose no write while all is calm, and the local level would then always be cheaper.
+    // Give LOCAL_QUORUM (row 3) a lost write in the fault-free case. Without one it is always cheaper, and there is no
+    // break-even point.
     const [calm, ...others] = grid()[3]!;
     const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
     const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -132,28 +136,31 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
   test.each([
     ['QUORUM', 'storm'],
     ['LOCAL_QUORUM', 'off:Delhi'],
-  ] as const)('%s with %s counts what the run’s own measures count', (level, failure) => {
-    const { run, failures } = plan.rows.find((row) => row.level === level)!;
-    const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
-    const simulation = createSimulation({ ...run, interventions });
-    simulation.runUntil(GRID_RUN_END);
-    const value = (measure: 'lostWrites' | 'staleReads') =>
-      engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
-    const forks = simulation.measures().violations.filter(({ kind, blame }) => {
-      const { invokedAt } = simulation.operation(blame)!;
-      return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
-    });
-    const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
-    expect(lostWrites).toBeGreaterThan(0);
-    expect([lostWrites, staleReads, doubledWrites]).toEqual([
-      value('lostWrites'),
-      value('staleReads'),
-      forks.length,
-    ]);
-  });
+  ] as const)(
+    'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run',
+    (level, failure) => {
+      const { run, failures } = plan.rows.find((row) => row.level === level)!;
+      const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
+      const simulation = createSimulation({ ...run, interventions });
+      simulation.runUntil(GRID_RUN_END);
+      const value = (measure: 'lostWrites' | 'staleReads') =>
+        engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
+      const forks = simulation.measures().violations.filter(({ kind, blame }) => {
+        const { invokedAt } = simulation.operation(blame)!;
+        return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
+      });
+      const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
+      expect(lostWrites).toBeGreaterThan(0);
+      expect([lostWrites, staleReads, doubledWrites]).toEqual([
+        value('lostWrites'),
+        value('staleReads'),
+        forks.length,
+      ]);
+    },
+  );
 });
 
-test('a branch from a shared start is the run that it would be alone', () => {
+test('a run forked from a shared prefix has the same trace hash as one simulated from the start', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
@@ -167,7 +174,7 @@ test('a branch from a shared start is the run that it would be alone', () => {
   expect(new Set(alone).size).toBe(failures.length);
 });
 
-test('a link that is longer than the way round is still taken', () => {
+test('messages use a direct link even when an indirect route is faster', () => {
   const roundTripsMs = [
     [0, 100, 20],
     [100, 0, 20],
@@ -177,7 +184,7 @@ test('a link that is longer than the way round is still taken', () => {
   expect(calm!.sites.map(({ readMs }) => Math.round(readMs.p50!))).toEqual([100, 100, 20]);
 });
 
-test('data that merges loses nothing in a city that is cut off, where stock is sold twice', () => {
+test('under LOCAL_QUORUM with a city partitioned, mergeable data loses no writes, but stock counts do', () => {
   const lost = (data: DecisionInput['data']) =>
     cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
       .lostWrites;
@@ -185,7 +192,7 @@ test('data that merges loses nothing in a city that is cut off, where stock is s
   expect(lost('stock')).toBeGreaterThan(10);
 });
 
-test('a site without clients votes, and is never the worst city', () => {
+test('a witness site without clients counts toward the quorum, and has no availability figure', () => {
   const sites = [
     { id: 'Mumbai', replicas: 2, rate: 50_000 },
     { id: 'Delhi', replicas: 2, rate: 1 },
@@ -199,7 +206,7 @@ test('a site without clients votes, and is never the worst city', () => {
 });
 
 test.each([10_000, 5_000_000])(
-  'sixteen sites of any names give valid runs with a deadline of %i µs',
+  'a decision grid for sixteen arbitrarily named sites gives valid runs with a deadline of %i µs',
   (deadline) => {
     const names = [
       'Mumbai',
@@ -235,16 +242,19 @@ test.each([10_000, 5_000_000])(
 test.each([
   ['mumbai', 5],
   ['india', 3],
-])('failures are generated for each place and pair of %s', (name, places) => {
-  const failures = engine.failuresOf(builtIn(name)!, FAILURE_SPAN);
-  expect(failures).toHaveLength(3 + places + (places * (places - 1)) / 2);
-  const interventions = failures.flatMap((one) => one.interventions);
-  expect(resolveScenario({ ...plan.rows[0]!.run, scenario: name, interventions }).ok).toBe(true);
-});
+])(
+  'a failure case is generated for each location and each pair of locations in the scenario %s',
+  (name, places) => {
+    const failures = engine.failuresOf(builtIn(name)!, FAILURE_SPAN);
+    expect(failures).toHaveLength(3 + places + (places * (places - 1)) / 2);
+    const interventions = failures.flatMap((one) => one.interventions);
+    expect(resolveScenario({ ...plan.rows[0]!.run, scenario: name, interventions }).ok).toBe(true);
+  },
+);
 
 /**
- * At 1 ms a message, the busiest machine's messages for each write give the ceiling. Under QUORUM the nine share 25,
- * but reads go to the nearest replicas, so Mumbai's handle 29 / 9 each.
+ * Expected maximum writes per second. At 1 ms per message, it is 1000 divided by the busiest host's messages per write:
+ * 9, 29/9 and 19/9.
  */
 const CEILINGS = [
   ['RAFT', 1000 / 9],
@@ -253,7 +263,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'the ceiling of %s is within 10 % of the count of its messages',
+  'the measured maximum throughput of %s is within 10 % of the value predicted from its message count',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });
@@ -264,7 +274,11 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
   },
 );
 
-test.runIf(PROVE)('a ceiling beyond the engine’s limits is not claimed', { timeout: LONG }, () => {
-  const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });
-  expect(engine.ceilingOf([...measureLoad({ decision, level: 'RAFT' })]).isReached).toBe(false);
-});
+test.runIf(PROVE)(
+  'maximum throughput is reported as not reached if it exceeds the load that the engine can simulate',
+  { timeout: LONG },
+  () => {
+    const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });
+    expect(engine.ceilingOf([...measureLoad({ decision, level: 'RAFT' })]).isReached).toBe(false);
+  },
+);

@@ -171,7 +171,7 @@ describe('the merge rule `join: greatest`', () => {
     expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
   });
 
-  test('is rejected for a key whose data type is not `board`', () => {
+  test('is rejected for a key whose data type is not `board` (a departure board)', () => {
     expect(problemOf(board, { ...GREATEST, [`${KEYS}.kind`]: 'wallet' })).toMatchObject({
       path: `${KEYS}.join`,
     });

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import * as engine from '../../src/engine/index.ts';
 import { ms, runOf } from './runs.ts';
 
-/** The exported names of each release, keyed by commit and then by `typeof`. */
+/** The exported names of each release, keyed by commit and then by the value's `typeof`. */
 const RELEASED: Record<string, Record<string, string[]>> = JSON.parse(
   readFileSync(new URL('released-exports.json', import.meta.url), 'utf8'),
 );
@@ -19,7 +19,7 @@ test.each(Object.entries(RELEASED))(
   },
 );
 
-test('decide deducts a payment from the balance, and declines an overdraft', () => {
+test('the exported `decide` function deducts a payment from the balance, and declines an overdraft', () => {
   expect(engine.decide({ kind: 'pay', amount: 70 }, 70)).toBe(0);
   expect(engine.decide({ kind: 'pay', amount: 71 }, 70)).toBeNull();
   expect(engine.decide({ kind: 'add', amount: -5 }, null)).toBe(-5);
@@ -50,7 +50,7 @@ test('storingHosts leaves out coordinators that hold no replica', () => {
   );
 });
 
-test('Reader.stakes still gives the setup of the CAP proof', () => {
+test('the released method `Reader.stakes` still works, as an alias of `proofSetup`', () => {
   const [before, run] = [runOf({}), runOf({})].map((one) => ({ run: one, until: ms(100) }));
   const scene = { ...run, before } as engine.Scene;
   const reader = new engine.Reader();

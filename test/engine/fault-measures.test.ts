@@ -77,7 +77,7 @@ test('hold: a stale read is attributed to the held message', () => {
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // The write arrived within 50 ms, and was held until Ravi's reply at about 2,302 ms.
+  // The lag runs from the write's arrival (by 2,050 ms) to the stale read's reply (about 2,302 ms).
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
@@ -93,7 +93,7 @@ test('pause: a read queued ahead of a write is stale, and is attributed to the p
   expect(causeOf(simulation)).toMatchObject({ kind: 'lag', waited: 'paused' });
 });
 
-test('skew: a payment is lost to one that completed before it began', () => {
+test('clock skew: last-writer-wins discards a payment in favour of one that completed before it began', () => {
   const simulation = play(
     12_000,
     [
@@ -125,8 +125,8 @@ test('a request to a paused replica counts toward neither total nor sticky avail
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // The request arrived after the replica resumed, but the replica was paused when Asha sent it, so it does not
-  // count for sticky availability.
+  // Sticky availability ignores this request, because its replica was paused when it was sent, although not when it
+  // arrived.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 
@@ -149,7 +149,7 @@ test('replicas do not converge while messages are held, and converge soon after 
   expect(convergedAt).toBeLessThan(9000 * MS);
 });
 
-test('a paused replica is excluded from agreement, and catches up when it resumes', () => {
+test('a paused replica is ignored when checking that replicas agree, and catches up when it resumes', () => {
   const paused: Intervention[] = [
     { kind: 'pause', at: 1500 * MS, host: 'andheri' },
     pay(2000, 'asha'),
@@ -178,6 +178,6 @@ test('a client moved across a partition uses its new host', () => {
     { answered: 2, closed: 2 },
     { answered: 1, closed: 1 },
   ]);
-  // Asha's original replica never received the payment that she made in Andheri.
+  // Client Asha's original replica never received the payment that she made at the Andheri site.
   expect(home!.seen?.data).toBe(600);
 });

@@ -25,7 +25,7 @@ const bankToSwitch = (kind: 'block' | 'unblock', at: number, bank: string): Inte
 describe('money conservation', () => {
   const lostAnswer = [bankToSwitch('block', 2000, 'delhi'), sends(3000, DIVYA, KABIR, 450)];
 
-  test('money created from nothing is a breach, even if a bank is down at the end', () => {
+  test('money created from nothing violates the invariant, even if a bank is down at the end', () => {
     const down = machines('delhi').map((host): Intervention => ({
       kind: 'crash',
       at: ms(14_000),
@@ -41,7 +41,7 @@ describe('money conservation', () => {
     expect(reportText(report, CLI_WORDS.en)).toMatch(/NOT conserved: ₹450 came from nowhere/);
   });
 
-  test('money in transit is not a breach', () => {
+  test('money in transit does not violate the invariant', () => {
     const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ['bank-delhi-line'] };
     const { report } = reported('upi', [cut, sends(3000, DIVYA, KABIR, 450)], {}, 15_000);
     expect(report.money).toMatchObject({ onAccounts: 14_550, onTheWay: 450, made: 0 });
@@ -51,7 +51,7 @@ describe('money conservation', () => {
   test('a debit for a payment that has already failed counts as lost money, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Hold back the debit sent by the payment switch's first leader until the next leader has reversed the
+    // Find the payment coordinator's first leader. Its debit will be delayed until the next leader has reversed the
     // payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
@@ -85,8 +85,8 @@ describe('money conservation', () => {
   ])(
     'reports an overdraft only if a saga cancels a credit that was already spent (payee pays Rs %i)',
     (amount, spentCredits) => {
-      // Kabir's bank applies the credit but its reply is lost. It reconnects in time for Kabir's own payment, and
-      // then cancels the credit.
+      // The payee's bank applies a credit but its reply is lost, so the saga cancels it. The payee (client Kabir)
+      // spends the money before the cancellation arrives.
       const acts: Intervention[] = [
         ...lostAnswer,
         { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },
@@ -176,7 +176,7 @@ describe('guaranteed invariants', () => {
     expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(expected);
   });
 
-  test('not-below-zero is also measured for a plain wallet', () => {
+  test('the `not-below-zero` invariant is also checked for a plain wallet', () => {
     const wallet = triangle(
       { mode: 'cp' },
       { invariants: [{ name: 'not-below-zero', promisedIn: [] }] },

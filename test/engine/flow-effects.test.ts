@@ -1,4 +1,4 @@
-/** What a flow's calls did at their callees, as the filters and the trail report it. */
+/** Tests how metric filters and call traces report the effect of a saga's calls on other services. */
 import { expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
 import { parseScenario } from '../../src/engine/index.ts';
@@ -14,7 +14,10 @@ const scenario = {
   clients: microservices.clients.slice(0, 2),
 };
 
-/** The diner orders at 1 s, so the kitchen is asked at 6 s. Kabir's dish is sold out. */
+/**
+ * Builds a run in which `client` orders food at 1 s, so the kitchen service is called at 6 s. Client Kabir's dish is
+ * sold out.
+ */
 function order(client: string, strategy: string | null, ...faults: Intervention[]): Run {
   const change = { kind: 'pay', amount: 200 } as const;
   const act = { kind: 'change', key: `pay:${client}`, change } as const;
@@ -29,7 +32,7 @@ const count = (run: Simulation, filter: Filter) =>
   evaluate({ measure: 'requests', ...filter }, run).value;
 const callsOf = (run: Simulation) => Object.values(run.flows!.seen('desk').trails)[0]!.calls;
 
-test('a stage with a delay makes its call after that time, and is in progress meanwhile', () => {
+test('a saga stage with a delay stays in progress for that time, then makes its call', () => {
   const waiting = simulated(order('meera', null), ms(5900));
   expect(callsOf(waiting).map(({ name }) => name)).toEqual(['save', 'charge']);
   expect(count(waiting, { stage: 'cooking' })).toBe(1);
@@ -38,7 +41,7 @@ test('a stage with a delay makes its call after that time, and is in progress me
   expect(Math.floor((cook!.askedAt - charge!.answer!.at) / ms(100))).toBe(50);
 });
 
-test('a call that is sent once and lost is abandoned and not applied; a retried one is applied', () => {
+test('a lost saga call is abandoned and never applied without retries, but is applied with them', () => {
   const unfed = { applied: ['charge'], notApplied: ['cook'] };
   const once = simulated(order('meera', 'dual-write', ...off('kitchen')));
   expect(count(once, unfed)).toBe(1);
@@ -47,7 +50,7 @@ test('a call that is sent once and lost is abandoned and not applied; a retried 
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a call that was undone is not applied, and one at a crashed callee is neither', () => {
+test('a compensated call counts as not applied, and a call to a crashed service as neither applied nor not applied', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);
@@ -59,21 +62,24 @@ test('a call that was undone is not applied, and one at a crashed callee is neit
 test.each([
   ['no-key', 1, 4600],
   [null, 0, 4800],
-])('under %s, a retry before a slow reply duplicates %i charges', (strategy, twice, balance) => {
-  const slow = {
-    kind: 'set',
-    at: ms(1001),
-    path: 'fibres.pay-line.extra',
-    value: ms(600),
-  } as const;
-  const run = simulated(order('meera', strategy, slow));
-  expect(count(run, { duplicated: ['charge'] })).toBe(twice);
-  expect(evaluate({ measure: 'stored', service: 'pay', key: 'pay:meera' }, run).value).toBe(
-    balance,
-  );
-});
+])(
+  'with the strategy %s, a retry sent before a slow reply arrives causes %i duplicate charges',
+  (strategy, twice, balance) => {
+    const slow = {
+      kind: 'set',
+      at: ms(1001),
+      path: 'fibres.pay-line.extra',
+      value: ms(600),
+    } as const;
+    const run = simulated(order('meera', strategy, slow));
+    expect(count(run, { duplicated: ['charge'] })).toBe(twice);
+    expect(evaluate({ measure: 'stored', service: 'pay', key: 'pay:meera' }, run).value).toBe(
+      balance,
+    );
+  },
+);
 
-test('the audit of money leaves out accounts that count things, and finds a lost refund', () => {
+test('the money conservation check ignores accounts that count items, and detects a lost refund', () => {
   const breaches = (run: Run) =>
     simulateRun(run, null).report.invariants.find(({ name }) => name === 'money-conserved')!
       .breaches;
@@ -81,7 +87,7 @@ test('the audit of money leaves out accounts that count things, and finds a lost
   expect(breaches(order('kabir', 'refund-once', ...off('pay')))).toBeGreaterThan(0);
 });
 
-test('only an account may say whether it is idempotent', () => {
+test('the `idempotent` setting is rejected for a key that is not an account', () => {
   const orders = {
     ...scenario.services['orders'],
     keys: { 'pay:': { kind: 'ledger', idempotent: false } },

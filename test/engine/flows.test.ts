@@ -28,10 +28,7 @@ const bank = (host: string, key: string): ServiceSettings => ({
   raft,
 });
 
-/**
- * Builds a scenario with the service that coordinates payments and Asha's bank on host a, and Ravi's bank on host
- * b.
- */
+/** Builds a scenario with the payment coordinator and client Asha's bank on host a, and client Ravi's bank on host b. */
 function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scenario {
   const services: Scenario['services'] = {
     shop: {

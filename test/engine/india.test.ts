@@ -137,7 +137,7 @@ test('isolating one rack affects only the requests sent to it', () => {
   }
 });
 
-test('clients in the three cities and in Indore all pay from the same wallet', () => {
+test('clients in the three data centre cities and in Indore all pay from the same wallet', () => {
   const acts: Intervention[] = india.clients.map(({ id }, index) =>
     pay((index + 2) * SECOND, id, 100),
   );

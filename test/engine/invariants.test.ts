@@ -15,12 +15,12 @@ function brokenBy(mode: Mode, until: number, quiet: boolean) {
   };
 }
 
-test('Raft breaches no invariant during a partition or after its repair', () => {
+test('Raft violates no invariant during a partition or after its repair', () => {
   expect(brokenBy('cp', CUT_OFF, false)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('Dynamo double-spends under a partition, before divergence counts as a breach', () => {
+test('during a partition Dynamo double-spends, even before its divergence counts as a convergence violation', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

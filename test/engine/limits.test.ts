@@ -22,7 +22,7 @@ const act = (name: string, fields: Record<string, string | number>): Change => (
   fields,
 });
 
-test('a payment above the spending limit for partitions fails and counts against availability', () => {
+test('a payment above the spending limit that applies during partitions fails and lowers availability', () => {
   const { answers, report } = reported(merged({ kind: 'ledger', limit: 250 }), [
     isolation('block', 500, 'north'),
     pays(1000, 'north', 200),
@@ -36,7 +36,7 @@ test('a payment above the spending limit for partitions fails and counts against
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a single payment above the spending limit for partitions fails even without a partition', () => {
+test('a single payment above the partition spending limit fails even when there is no partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);

@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('a parent link reported late connects the existing descendants', () => {
+test('in the version graph, a parent reported late is linked to the existing descendants', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);
@@ -18,7 +18,7 @@ test('a parent link reported late connects the existing descendants', () => {
   expect(descents(lineage, [1, 2, 3, 4])).toEqual(['1-2', '1-3', '1-4', '2-3', '2-4', '3-4']);
 });
 
-test('a parent link that would close a cycle is ignored', () => {
+test('the version graph ignores a parent link that would create a cycle', () => {
   const lineage = new Lineage();
   lineage.link(2, 1);
   lineage.link(1, 2);
@@ -28,7 +28,7 @@ test('a parent link that would close a cycle is ignored', () => {
   expect(descents(lineage, [1, 2, 3])).toEqual(['1-2', '3-1', '3-2']);
 });
 
-test('only the first parent reported for a version counts', () => {
+test('the version graph keeps only the first parent reported for a version', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(2, INITIAL);

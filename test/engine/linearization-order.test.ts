@@ -55,7 +55,7 @@ describe('the displayed linearization', () => {
   );
 
   it('includes a payment that took effect but was never acknowledged', () => {
-    // Look for a timing where the write crosses before the cut but its reply does not.
+    // Look for a timing where the write is replicated before the partition but its reply is lost.
     const unheard: OperationRecord[] = [];
     for (let at = 1560; at <= 1600; at += 2) {
       const interventions = [

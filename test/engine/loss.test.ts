@@ -52,8 +52,7 @@ describe.each(['cp', 'tunable'] as const)('2 % loss under %s', (mode) => {
     expect(answered(calm)).toBe(1);
     expect(answered(lossy)).toBeGreaterThan(0.998);
     expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
-    // Later heartbeats reveal a lost packet early, so few messages wait the full retransmission timeout and p99
-    // rises only modestly.
+    // Retransmissions raise the p99 latency by more than 20 ms.
     expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
   });
 

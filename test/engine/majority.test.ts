@@ -10,7 +10,7 @@ import { check, ISLAND, ms, pay, simulated } from './runs.ts';
 const SOUTH = ['nariman-point', 'worli'];
 const EACH = 250;
 
-/** Partitions the south at 2 s. From 4 s, once the cut is detected, both clients alternately pay and read. */
+/** Partitions the southern sites at 2 s. From 4 s, once that is detected, both clients alternately pay and read. */
 function cutOff(service: Partial<ServiceSettings>, timeline: readonly Intervention[] = []) {
   const main: ServiceSettings = { ...mumbai.services['main']!, ...service };
   const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
@@ -31,7 +31,7 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
     const own = simulation.history.filter((record) => record.client === index);
     return own.filter(({ outcome }) => outcome === 'ok').length / own.length;
   };
-  // Asha is in the south, Ravi in the north.
+  // Client Asha is on the southern side of the partition, client Ravi on the northern side.
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
@@ -55,7 +55,7 @@ describe('majority availability under Raft counts only voters', () => {
   );
 
   test('during joint consensus, a majority of only one configuration does not count', () => {
-    // The change comes after the cut, so the north's leader starts it but cannot complete it.
+    // The membership change comes after the partition, so the northern leader starts it but cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };
     const { formal, south, north, simulation } = cutOff({}, [named]);

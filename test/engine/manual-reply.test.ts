@@ -45,7 +45,7 @@ test('an injected reply with an overwritten value is reported as a stale read', 
   });
 });
 
-test('an injected reply with a value that was never written is a thin-air violation', () => {
+test('an injected reply with a value that was never written is reported as an out-of-thin-air read', () => {
   expect(outcomesOf([answer(123), checks(1500), checks(2000)])).toEqual({
     answers: [123, 600],
     violations: ['thin-air'],

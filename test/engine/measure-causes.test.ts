@@ -20,7 +20,7 @@ function onlyCause(harness: MeasureHarness): Omit<ViolationCause, 'reader' | 'at
   return cause;
 }
 
-test('attributes a fork to a partition that dropped the replication message', () => {
+test('attributes a fork (two updates of one version) to a partition that dropped the replication message', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   const south = harness.pay(0);
@@ -144,7 +144,7 @@ test('if several replicas served a stale read, the cause names the one that the 
   expect(onlyCause(harness)).toMatchObject({ kind: 'cut', fibre: 1, replica: 2 });
 });
 
-test('attributes a thin-air read to a bug', () => {
+test('attributes a read of a never-written value (thin-air read) to a bug', () => {
   const harness = new MeasureHarness();
   const read = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(read, { seen: { id: 999, data: 1 }, answeredBy: [1] });

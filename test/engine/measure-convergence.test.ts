@@ -10,7 +10,8 @@ test('replicas have converged once all hold the newest version that existed at t
   harness.hold(1, north, 0);
   expect(harness.measures().convergedAt).toBeNull();
   harness.heal(0);
-  // Convergence needs only `north`, the newest version at the heal, and no later write.
+  // Replica 0 now receives `north`, the newest version at the heal. That completes convergence, even though a later
+  // write follows.
   harness.deliver(harness.send(north, 1, 0));
   harness.pay(2);
   expect(harness.measures().convergedAt).toBe(harness.now - 1);

@@ -15,7 +15,7 @@ const members = (at: number, hosts: string[]): Intervention => ({
   hosts,
 });
 
-/** Partitions the island city at 4 s, after any membership changes in `timeline`, then has both clients pay. */
+/** Partitions South Mumbai at 4 s, after any membership changes in `timeline`, then has both clients pay. */
 function cutOff(
   raft: RaftScenarioSettings,
   timeline: Intervention[],
@@ -37,7 +37,7 @@ const groupsOf = ({ replicas }: Simulation) =>
 
 test('the side of a partition with a majority of the voters is the available one', () => {
   expect(outcomes(cutOff({}, []))).toEqual(['failed', 'ok']);
-  // Asha is in the south, Ravi in the north.
+  // Client Asha is on the southern side of the partition, client Ravi on the northern side.
   expect(outcomes(cutOff({ members: [...SOUTH, 'bkc'] }, []))).toEqual(['ok', 'failed']);
 });
 

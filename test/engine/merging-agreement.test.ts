@@ -12,8 +12,7 @@ test.each(['ledger', 'counter'] as const)(
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };
     for (const client of scenario.clients) client.deadline = ms(500);
     const { simulation } = reported(scenario, [
-      // Block links so that only east receives west's payment, and only east could receive north's, which north
-      // then loses in a crash.
+      // Host west's payment reaches only east. Host north's payment reaches no other host and is lost in a crash.
       isolation('block', 100, 'north', ['west']),
       pays(500, 'west', 20),
       isolation('block', 950, 'east', ['west']),
@@ -22,7 +21,7 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // North and east reach the same version vector through separate merges.
+      // Unblock the links one at a time, so that north and east reach the same version vector through different merges.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),

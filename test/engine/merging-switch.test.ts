@@ -96,7 +96,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test('seats split into shares are never oversold across a switch to CP and back', () => {
+test('seats split into per-replica shares are never oversold across a switch to CP and back', () => {
   const run = started('seats', 'ap', 5, [{ path: 'strategy', value: 'shared-out' }]);
   const buy = (at: number, client: string, amount: number): Intervention => {
     const change = { kind: 'pay', amount } as const;

@@ -58,10 +58,10 @@ test('under random switches and faults, every acknowledged payment is carried ov
   });
 }, 900_000);
 
-test('a write is not lost when two unapplied log entries build on it at a switch', () => {
+test('a write is not reported as lost when two unapplied log entries build on it at a mode switch', () => {
   const interventions: Intervention[] = [
-    // Only each client's first request runs. The skipped ones are needed to reproduce the bug: they use up ids,
-    // which determine the random delays.
+    // A client sends one request at a time, so only its first is sent. The others consume operation ids, which seed the
+    // delays that reproduce the bug.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -76,7 +76,7 @@ test('a write is not lost when two unapplied log entries build on it at a switch
   expect(simulation.measures().lostWrites).toEqual([]);
 });
 
-test('a write is not lost when a concurrent, unacknowledged write builds on it', () => {
+test('a write is not reported as lost when a concurrent, unacknowledged write builds on it', () => {
   const interventions: Intervention[] = [
     pay(ms(1000), 'ravi', 1),
     pay(ms(1000), 'asha', 2),
@@ -128,7 +128,7 @@ test('after a switch to AP, a conflict with a commit that the minority missed is
   expect(lostWrites).toMatchObject([{ version: ravi!.id, cause: 'mode-switch' }]);
 });
 
-test('the verdict since a switch counts only conflicts between operations after it', () => {
+test('the consistency verdict since a mode switch counts only conflicts between operations after the switch', () => {
   const acts = [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -137,7 +137,7 @@ test('the verdict since a switch counts only conflicts between operations after 
   ];
   const one = simulationOf('cp', acts);
   one.runUntil(ms(7000));
-  // Asha's payment conflicts only with Ravi's, which came before the switch.
+  // The only violation involves a payment from before the mode switch, so the period since the switch (`epoch`) is ok.
   expect(one.measures()).toMatchObject({ verdict: 'violated', epoch: { verdict: 'ok' } });
   const two = simulationOf('cp', [...acts, pay(ms(6000), 'ravi', 1), check(ms(6500), 'asha')]);
   two.runUntil(ms(7000));
@@ -146,7 +146,7 @@ test('the verdict since a switch counts only conflicts between operations after 
   expect(violations.filter(({ inherited }) => !inherited)).toMatchObject([{ kind: 'stale' }]);
 });
 
-test('reading a balance from before a switch is a stale read, not a thin-air read', () => {
+test('reading a balance from before a mode switch counts as a stale read, not as a never-written value', () => {
   const payments = [pay(ms(3000), 'ravi', 60), switchTo('ap', ms(4000)), pay(ms(5000), 'ravi', 1)];
   const checks = [check(ms(6000), 'asha'), check(ms(6500), 'asha')];
   const simulation = simulationOf('cp', [cut, ...payments, ...checks]);
@@ -184,7 +184,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
   );
 });
 
-test('a payment with an unknown outcome at a switch may appear later without a violation', () => {
+test('a payment whose outcome is unknown at a mode switch may take effect later without a violation', () => {
   const interventions = [
     pay(ms(3900), 'asha', 50),
     { ...cut, at: ms(3901) },

@@ -40,11 +40,12 @@ test('on a mode switch, a Raft replica hands over the state after applying its w
   ]);
 });
 
-test('versions carried over a switch but never logged are ordered before those in the Raft log', () => {
+test('versions carried over a mode switch but never logged are ordered before those in the Raft log', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Pre-vote and vote rounds, then the leader's no-op and its own carried-over versions.
+  // Deliver the pre-vote and vote round trips, then the new leader's two appends: its no-op, and its data from before
+  // the mode switch.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
@@ -62,7 +63,7 @@ test('versions carried over a switch but never logged are ordered before those i
   expect([y[1], z[1]]).toEqual([1, 1]);
 });
 
-test('of two versions from the same Raft log, the later one’s vector descends from the earlier’s', () => {
+test('of two versions from the same Raft log, the later one’s version vector descends from the earlier one’s', () => {
   const versions = [5, 7].map((index): HeldVersion => ({ ...version('x', 1), stamp: [1, index] }));
   const [earlier, later] = inherit(0, dynamoConfig([0, 1, 2]), versions, 0).map((record) =>
     record.kind === 'applied' ? record.version.vector : [],

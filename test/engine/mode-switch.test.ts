@@ -71,7 +71,8 @@ describe('a mode switch while the island city is partitioned', () => {
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
     expect(simulation.history.at(-1)!.seen?.data).toBe(500);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
-    // The majority has not written since the switch, so the minority's write is carried over.
+    // After the heal, the minority's write from before the mode switch survives, because the majority has not written
+    // since.
     simulation.runUntil(ms(10_000));
     expect(balances(simulation)).toEqual(same(450));
   });
@@ -118,7 +119,7 @@ describe('a replica that misses a mode switch', () => {
     expect(balances(simulation)).toEqual(same(450));
   });
 
-  test('twice does not overwrite newer payments with an old one that only it holds', () => {
+  test('does not overwrite newer payments with an old one that only it holds, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -366,8 +367,8 @@ describe('a mode switch at an arbitrary time', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // Skip other leaders: their reply would pass through Asha's replica and tell it of the commit, which this test
-    // must avoid.
+    // Require the client's own replica to be the leader. Otherwise that replica would learn of the commit while
+    // relaying the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];

@@ -43,7 +43,7 @@ describe('reads-from inference', () => {
     ]);
   });
 
-  test('a CAS and a read of a never-written value give a thin-air proof', () => {
+  test('a CAS and a read of a never-written value are reported as a thin-air violation, with a proof', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
@@ -160,7 +160,8 @@ test('bounded staleness accepts a read exactly at the k and t bounds, and reject
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
-  // The read is two writes behind; the first was acknowledged three events earlier.
+  // The read misses two writes, the older acknowledged three events earlier. So it passes at k = 2, t = 3, and fails if
+  // either is lower.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 

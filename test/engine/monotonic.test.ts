@@ -16,7 +16,7 @@ import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 const PLACES = ['kochi', 'pune', 'surat'];
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed + 1);
 
-/** Kochi is 20 ms from both others, which are 8 ms apart. */
+/** Builds a three-replica scenario in which Kochi is 20 ms from the other two, which are 8 ms apart. */
 const scenarioWith = (
   settings: Partial<ServiceSettings>,
   clients: ClientSettings[],
@@ -104,12 +104,13 @@ test.each([
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
     for (const wait of [1, 3, 5, 7]) {
       const timeline: Intervention[] = [
-        // The payment's read phase ends at 2041 ms and then it writes; the block drops its replication messages.
+        // The payment starts writing at 2041 ms, so a block from 2050 to 2070 ms drops its replication messages.
         pay(ms(2000), 'meera', 100),
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // With async repair Anil's read returns at 2142 ms, and its repair takes 20 ms more to arrive.
+        // With async read repair, the previous read returns at 2142 ms and its repair lands 20 ms later. This read
+        // starts in between.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -13,7 +13,7 @@ import type {
 import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
-/** Latency beyond the round trips between cities: the client's round trip, and a tolerance for hops within a city. */
+/** `PHONE`: the round trip between a client and its replica. `INSIDE`: the tolerance for hops within a city. */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);
 
@@ -198,7 +198,7 @@ test('a coordinator avoids a city while its link is slow, and prefers it again a
   expect(times).toEqual([NEAREST, NEXT, NEAREST]);
 });
 
-test('when one owner is down, a sloppy read asks the other owner before a nearer fallback', () => {
+test('when one of a key’s replicas is down, a sloppy-quorum read prefers the other replica to a nearer fallback', () => {
   const { services, ...rest } = scenarioOf(
     { cities: 4, copies: 1, ways: [30, 10, 20, 25, 35, 15] },
     'ONE',
@@ -233,7 +233,8 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // One initial order for each of the four coordinators, plus at most four changes in 800 re-evaluations.
+    // Each of the four coordinators ranks the replicas by distance once; jitter may cause at most four re-rankings in
+    // total.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

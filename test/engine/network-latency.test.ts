@@ -134,7 +134,7 @@ test('a link’s bandwidth adds a delay proportional to message size', () => {
     timeline: [{ kind: 'storm', at: 1_000_000, fibres: ['left'], duration: 1_000_000 }],
   });
   scenario.fibres[0]!.capacity = capacity;
-  // Use datagrams, so that no message waits for the retransmission of one dropped by the storm (a period of loss).
+  // Use datagrams, so that no message waits for the retransmission of one dropped by the injected packet loss.
   scenario.transport = 'datagram';
   const flights = delivered(scenario).filter(({ from, to }) => from + to === 1);
   const [calm, stormy] = [

@@ -1,4 +1,4 @@
-/** Readings under another mode or strategy share its simulation. */
+/** Tests that metrics measured under the same alternative mode or strategy share one simulation. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { evaluate, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Readings } from '../../src/engine/reading/types.ts';
@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { SECOND, simulated } from './runs.ts';
 
-test('each other run is simulated once, however many readings refer to it', () => {
+test('each alternative mode or strategy is simulated once, however many metrics refer to it', () => {
   const readings: Readings = {
     ok: { measure: 'ok', mode: 'ap', unit: 'count' },
     violations: { measure: 'violations', mode: 'ap', unit: 'count' },

@@ -1,4 +1,4 @@
-/** What `irctc` and `big-billion-days` guarantee beyond their claims. */
+/** Extra checks of the overload case studies `irctc` and `big-billion-days`, beyond their declared claims. */
 import { describe, expect, test } from 'vitest';
 import { simulationFor, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../src/engine/scenario/types.ts';
@@ -29,7 +29,7 @@ function measured(
 describe('irctc', () => {
   const under = (value: string): Setting[] => [{ path: 'strategy', value }];
 
-  test('every strategy meets the same rush', () => {
+  test('every strategy receives the same burst of booking requests', () => {
     const taps = (strategy: string) =>
       measured(IRCTC, ms(7000), [
         ...under(strategy),
@@ -40,7 +40,7 @@ describe('irctc', () => {
     for (const strategy of ['room', 'split', 'later']) expect(taps(strategy)).toEqual(plain);
   });
 
-  /** Crashes of Delhi's hosts and cuts of any cable, during the rush and the retries. */
+  /** Returns random crashes of Delhi's hosts and cuts of any link, during the booking surge and its retries. */
   function faults(seed: number): Intervention[] {
     const random = new KeyedRandom(seed);
     return [0, 1, 2, 3].flatMap((i): Intervention[] => {
@@ -58,7 +58,7 @@ describe('irctc', () => {
     seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
 
   test.each(['plain', 'room', 'split'])(
-    '%s sells no berth twice under random crashes and cuts',
+    'the strategy %s never sells a train berth twice under random crashes and link cuts',
     (strategy) => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
@@ -69,7 +69,7 @@ describe('irctc', () => {
     },
   );
 
-  test('later sells berths twice under the same faults', () => {
+  test('the strategy `later` sells train berths twice under random crashes and link cuts', () => {
     expect(
       afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
     ).toBeGreaterThan(seeds.length / 2);
@@ -77,7 +77,8 @@ describe('irctc', () => {
 });
 
 describe('big-billion-days', () => {
-  // Each decision, the minute to which it is put off, the minute of the ending, and a reading that it raises.
+  // Each row: an operator decision's id, the minute to which it is postponed, the minute to measure at, and a metric
+  // that the decision raises.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],
@@ -85,14 +86,14 @@ describe('big-billion-days', () => {
     ['room', 190, 200, 'waiting'],
   ] as const;
 
-  test('has just these decisions', () => {
+  test('the timeline contains exactly the operator decisions listed in `DECISIONS`', () => {
     expect(BIG_BILLION_DAYS.scenario.timeline.map(({ id }) => id)).toEqual(
       DECISIONS.map(([id]) => id),
     );
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    '%s has less effect when put off, and least when taken back',
+    'the decision %s raises its metric less when postponed, and least when switched off',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

@@ -6,7 +6,7 @@ import { readRunFile } from '../../src/scenario-io/run-file.ts';
 const withSites = (length: number): string =>
   JSON.stringify({ ...mumbai, sites: Array.from({ length }, () => mumbai.sites[0]) }, null, 1);
 
-test('the fast check for a huge list gives the same error as full validation', () => {
+test('the early size check rejects an oversized list with the same error as full validation', () => {
   const quick = overlongList(withSites(5000));
   expect(quick).toMatchObject({ path: 'sites', parameters: { limit: LIMITS.sites } });
   expect(overlongList(withSites(LIMITS.sites + 1))).toBeNull();

@@ -5,7 +5,7 @@ import { SECOND, simulated, simulationOf } from './runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
-test('measures over all keys of the only service equal the measures of the whole run', () => {
+test('metrics filtered to all keys of the only service equal the metrics of the whole run', () => {
   const simulation = simulationOf(TRAINS.runs['cut-ap']!);
   for (const seconds of [0, 25, 39, 45, 60]) {
     simulation.runUntil(seconds * SECOND);
@@ -15,7 +15,7 @@ test('measures over all keys of the only service equal the measures of the whole
   expect(simulation.measures().staleReads).toBeGreaterThan(30);
 });
 
-test('per-key measures show divergence only for the keys that are being written', () => {
+test('per-key metrics show divergence only for the keys that are being written', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
   const simulation = simulated({ scenario: { ...scenario, timeline } }, 12 * SECOND);

@@ -147,7 +147,7 @@ test('two-phase commit aborts if a bank is unreachable', () => {
   expect(balances(played(PAID_AT + SECOND, [], owes))).toEqual([4700, -100]);
 });
 
-test('a link preserves a payment’s payee', () => {
+test('a share link preserves a payment’s payee', () => {
   const run = runOf({ scenario: upi, seed: 5, interventions: [pays] });
   const none = { prefixHash: null, firstContradiction: null, language: null };
   const link = encodeLink({ run, playhead: PAID_AT, ...none });

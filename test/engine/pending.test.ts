@@ -68,7 +68,8 @@ describe('a client with a pending payment', () => {
       learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
       posted: { taken: true, given: false },
     });
-    // The payment switch retries 41 s after the request; the client's next status check is 46 s after it.
+    // The coordinator learns the outcome from a retry at 44 s. At 46 s the client is only just polling, so it does not
+    // know yet.
     const known = at(run, 46).phones['meera']!;
     expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
     expect(Math.floor(known.knownAt! / SECOND)).toBe(44);

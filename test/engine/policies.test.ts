@@ -64,7 +64,7 @@ function until(seconds: number, run: Run): Simulation {
   return simulation;
 }
 
-/** Each change as "second host rule". */
+/** Lists the policy's rule changes, each formatted as "<time in s> <host> <rule id>". */
 const changes = ({ policyChanges }: Simulation): string[] =>
   policyChanges
     .map(({ time, slot, rule }) => `${time / 1e6} ${HOSTS[slot]} ${rule?.id ?? '-'}`)
@@ -87,7 +87,7 @@ const outcomesAt = (run: Simulation, host: number, from: number) =>
   );
 
 describe('rules', () => {
-  test('the first rule that fits acts, at the replicas that see its condition', () => {
+  test('a replica applies the first policy rule whose condition it observes locally', () => {
     const rules: PolicyRule[] = [
       { id: 'disabled', off: true, refuse: true },
       { id: 'peak', when: { load: 15 }, ...ONE },
@@ -112,7 +112,7 @@ describe('rules', () => {
     ]);
   });
 
-  test('a change waits until the previous one has been held for `hold`', () => {
+  test('a replica keeps a policy rule for at least the `hold` time before changing it', () => {
     const faults = [isolateC(500), rejoinC(1500)];
     const rules = [{ ...SILENT, hosts: ['c'] }];
     expect(changes(until(8, runWith({ rules }, faults)))).toEqual(['1 c silent', '2 c -']);
@@ -122,7 +122,7 @@ describe('rules', () => {
     ]);
   });
 
-  test('a policy whose rules never fit leaves the history as it is', () => {
+  test('a policy whose rules never match does not change the operation history', () => {
     const rules: PolicyRule[] = [{ id: 'never', when: { load: 999, late: 1, silent: 2 }, ...ONE }];
     const faults = [isolateC(1500), rejoinC(2500)];
     expect(until(4, runWith({ rules }, faults)).history).toEqual(
@@ -130,7 +130,7 @@ describe('rules', () => {
     );
   });
 
-  test('under Raft, followers hear each other, and only the replica that is cut off refuses', () => {
+  test('under Raft, a rule that refuses requests when peers are silent triggers only at the partitioned replica', () => {
     const run = until(6, runWith({ rules: [ALONE] }, [isolateC(2500)], 'cp'));
     expect(changes(run)).toEqual(['3 c alone']);
     expect(run.policyChanges[0]!.seen).toEqual({ silent: [0, 1] });
@@ -138,7 +138,7 @@ describe('rules', () => {
     expect(outcomesAt(run, 0, 4000)).toEqual(new Set(['ok']));
   });
 
-  test('`members` removes a voter that has been silent for `silentAfter`', () => {
+  test('a policy rule with `members` removes a voter that has been silent for `silentAfter`', () => {
     const when = { silent: ['c'], silentAfter: ms(2000) };
     const rules = [{ id: 'shrink', when, members: ['a', 'b'] }];
     const run = until(3.9, runWith({ rules }, [isolateC(1500)], 'cp'));
@@ -147,7 +147,7 @@ describe('rules', () => {
     expect(run.deciders('main', 'k', ['a', 'b'])).toEqual([['a', 'b']]);
   });
 
-  test('a crash ends the rule in force, and the replica decides again after its restart', () => {
+  test('a crash deactivates the replica’s policy rule, and the rules are re-evaluated after its restart', () => {
     const faults: Intervention[] = [
       { kind: 'crash', at: ms(1500), host: 'a' },
       { kind: 'restart', at: ms(2500), host: 'a' },
@@ -157,17 +157,20 @@ describe('rules', () => {
     expect(evaluate({ measure: 'policyChanges' }, run).value).toBe(2);
   });
 
-  test.each(['ap', 'cp'] as const)('the policy still acts after a switch to %s', (mode) => {
-    const faults: Intervention[] = [
-      { kind: 'switch', at: ms(1200), service: 'main', mode },
-      isolateC(2500),
-    ];
-    expect(outcomesAt(until(5, runWith({ rules: [ALONE] }, faults)), 2, 3500)).toEqual(
-      new Set(['policy']),
-    );
-  });
+  test.each(['ap', 'cp'] as const)(
+    'the adaptive policy still applies after a switch to the mode %s',
+    (mode) => {
+      const faults: Intervention[] = [
+        { kind: 'switch', at: ms(1200), service: 'main', mode },
+        isolateC(2500),
+      ];
+      expect(outcomesAt(until(5, runWith({ rules: [ALONE] }, faults)), 2, 3500)).toEqual(
+        new Set(['policy']),
+      );
+    },
+  );
 
-  test('a clone continues exactly as its original does', () => {
+  test('a cloned simulation makes the same policy changes as the original', () => {
     const run = runWith({ rules: [LATE, SILENT] }, [muteC(1500)]);
     const original = until(1.7, run);
     const clone = original.clone();
@@ -205,7 +208,7 @@ describe('takeover', () => {
     expect(outcomesAt(run, 2, 4200)).toEqual(new Set(['ok']));
   });
 
-  test('it does the same if the primary is only cut off, which gives two leaders and loses writes', () => {
+  test('a standby also takes over from a primary that is only partitioned, causing split brain and lost writes', () => {
     const run = until(6, withVoters(['a'], [failover], [isolateC(2000), rejoinC(7000)]));
     expect(leaders(run)).toEqual(['a', 'c']);
     run.runUntil(ms(9000));
@@ -220,7 +223,7 @@ describe('takeover', () => {
     );
   });
 
-  test('a primary goes on alone while the other voter is silent, and then waits for it again', () => {
+  test('a primary continues alone while its synchronous standby is silent, and waits for it again once it returns', () => {
     const rules: PolicyRule[] = [
       { id: 'alone', hosts: ['a'], when: { silent: ['c'] }, takeover: true },
       { id: 'together', hosts: ['a'], members: ['a', 'c'] },
@@ -242,7 +245,7 @@ describe('a policy cannot see the truth', () => {
   const seenBy = (host: number, fault: Intervention, rules: PolicyRule[]) =>
     until(5, runWith({ rules }, [fault])).policyChanges.filter(({ slot }) => slot === host);
 
-  test('a peer that has crashed, is paused, is cut off or cannot send looks the same', () => {
+  test('a crashed, paused, partitioned or send-blocked peer triggers the same `silent` condition', () => {
     const faults: Intervention[] = [
       { kind: 'crash', at: ms(1500), host: 'c' },
       { kind: 'pause', at: ms(1500), host: 'c' },
@@ -253,21 +256,21 @@ describe('a policy cannot see the truth', () => {
       expect(seenBy(0, fault, [SILENT])).toMatchObject([{ time: ms(2000), seen: { silent: [2] } }]);
   });
 
-  test('a cut that is too short for the signal, or that traffic is routed around, changes nothing', () => {
+  test('a link cut triggers no policy rule if it is too brief to detect or traffic is rerouted around it', () => {
     expect(
       changes(until(3, runWith({ rules: [SILENT] }, [isolateC(1900), rejoinC(2100)]))),
     ).toEqual([]);
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('a replica whose messages are lost hears everybody, and notices only that replies are late', () => {
+  test('a replica whose outgoing messages are lost sees no silent peer, and detects only late replies', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
     expect(change!.time).toBeGreaterThan(ms(1750));
   });
 
-  test('a skewed wall clock moves no decision', () => {
+  test('wall-clock skew triggers no policy rule', () => {
     const skew: Intervention = { kind: 'skew', at: ms(1200), host: 'a', offset: ms(60_000) };
     expect(seenBy(0, skew, [SILENT, LATE])).toEqual([]);
   });
@@ -277,7 +280,7 @@ describe('levels that differ by replica and time', () => {
   const rules = [{ ...SILENT, hosts: ['c'] }];
   const faults = [isolateC(2500), rejoinC(5500)];
 
-  test('what a side can do follows the rule in force', () => {
+  test('a partitioned replica’s ability to read and write follows its active policy rule', () => {
     const run = until(2.9, runWith({ rules }, faults));
     expect(run.powers('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
     expect(run.looks('main', 'k')[2]).toBeNull();
@@ -289,7 +292,7 @@ describe('levels that differ by replica and time', () => {
     expect(outcomesAt(run, 2, 3000)).toEqual(new Set(['ok']));
   });
 
-  test('one replica at ONE makes reads stale at replicas that never left QUORUM, and the checker says so', () => {
+  test('one replica dropping to ONE causes stale reads at replicas still on QUORUM, and the checker reports them', () => {
     const stale = (run: Simulation, filter: object) =>
       evaluate({ measure: 'staleReads', ...filter }, run).value;
     const run = until(9, runWith({ rules }, faults));
@@ -300,7 +303,7 @@ describe('levels that differ by replica and time', () => {
     expect(stale(until(9, runWith({ rules, off: true }, faults)), {})).toBe(0);
   });
 
-  test('turning on a rule with levels ends a guarantee that rested on the service’s own', () => {
+  test('enabling a policy rule that overrides consistency levels voids the linearizability guarantee', () => {
     const scenario: Scenario = {
       ...scenarioWith(
         { rules: [ALONE, SILENT].map((rule) => ({ ...rule, off: true })) },
@@ -332,21 +335,21 @@ describe('verdicts from the run without the policy', () => {
     return { a: at('a'), c: at('c') };
   };
 
-  test('the same rule is needless where QUORUM would have done, and blind where it never fits', () => {
+  test('a rule is rated `needless` where QUORUM would have succeeded, and `blind` where it was needed but never triggered', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('nothing is judged before five seconds have shown it', () => {
+  test('a policy rule gets no rating until there are five seconds of evidence', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
-  test('a rule that is evaluated every second is in time, and one evaluated every five is late', () => {
+  test('a rule evaluated every second triggers in time, but one evaluated every 5 s is rated `late`', () => {
     const rules = [{ ...LATE, hosts: ['c'] }];
     expect(verdicts({ rules }, [muteC(1500)])).toEqual({ a: [], c: [] });
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('every change from the third within ten seconds is an oscillation', () => {
+  test('the third and later rule changes within ten seconds count as oscillations', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);
@@ -372,14 +375,14 @@ describe('validation', () => {
     [{ id: 'x', takeover: true }, 'tunable', 'takeover', { parameters: { how: 'no-voters' } }],
     [{ id: 'x', delay: 5 }, 'cp', 'takeover', { kind: 'missing' }],
     [ALONE, 'cp', 'id', { kind: 'duplicate' }],
-  ])('refuses %j in the mode %s', (rule, mode, field, problem) => {
+  ])('rejects the policy rule %j in the mode %s', (rule, mode, field, problem) => {
     expect(problemOf(runWith({ rules: [ALONE, rule] }, [], mode))).toMatchObject({
       path: `services.main.policy.rules.1.${field}`,
       ...problem,
     });
   });
 
-  test('refuses a switch to Raft while a rule sets levels, in a file and during a run', () => {
+  test('rejects a switch to Raft while a policy rule sets consistency levels, in a file and during a run', () => {
     const toRaft: Intervention = { kind: 'switch', at: ms(500), service: 'main', mode: 'cp' };
     expect(problemOf(runWith({ rules: [SILENT] }, [toRaft]))?.parameters['how']).toBe('no-levels');
     expect(createSimulation(runWith({ rules: [SILENT] })).intervene(toRaft)).not.toBeNull();

@@ -96,7 +96,7 @@ describe('metrics computed from the history', () => {
     expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
   });
 
-  test('a partition has its length, its largest side, and only that side is readable under CP', () => {
+  test('partition metrics give its duration and largest side, and under CP only that side can serve reads', () => {
     const during = valueIn(at(20, island));
     const readings: Reading[] = [
       { measure: 'partitionTime' },
@@ -108,7 +108,7 @@ describe('metrics computed from the history', () => {
     expect([during(readable), value(readable)]).toEqual([3, 5]);
   });
 
-  test('an open request is not counted', () => {
+  test('a request that is still in flight is not counted', () => {
     const early = at((some.invokedAt + 1) / SECOND, island);
     expect(early.operation(some.id)!.outcome).toBeNull();
     expect(evaluate({ measure: 'requests' }, early).operations).not.toContain(some.id);
@@ -161,7 +161,7 @@ describe('consistency metrics', () => {
     expect(value({ measure: 'age' })).toBe(Math.max(...reads.map((r) => r.reply!.age!)) / 1000);
   });
 
-  test('a reply that understates its age is a violation', () => {
+  test('a reply that understates how stale its value is counts as a violation', () => {
     expect(value({ measure: 'ageViolations' })).toBe(0);
     const history = run.history.map((one) => ({ ...one, reply: { ...one.reply, age: 0 } }));
     const lying = Object.create(run, { history: { value: history } }) as Simulation;
@@ -260,14 +260,14 @@ describe('measures of two payments from one balance of 600, on the two sides of 
   const wallet = { service: 'main', key: 'wallet' };
   const hosts = during.scenario.clients.slice(0, 2).map(({ host }) => host);
 
-  test('each side displays its own payment, and the earlier side has missed the later', () => {
+  test('each side shows the balance after its own payment, and the side that paid first has missed one write', () => {
     const of = (measure: 'displayed' | 'missedWrites') =>
       hosts.map((host) => valueIn(during)({ measure, ...wallet, host }));
     expect(of('displayed')).toEqual([200, 300]);
     expect(of('missedWrites')).toEqual([1, 0]);
   });
 
-  test('both answers violate, and only the later payment is debited in the end', () => {
+  test('both replies count as violations, and only the later payment is debited in the end', () => {
     const debited = (client: string) => valueIn(after)({ measure: 'debited', ...wallet, client });
     expectCount(after, { measure: 'violatingAnswers', manual: true }, after.history);
     expect(valueIn(after)({ measure: 'requests', manual: false })).toBe(0);
@@ -315,7 +315,7 @@ describe('metrics of replica state', () => {
 });
 
 describe('metrics of multi-step payments', () => {
-  /** Meera pays Divya ₹300 at 3 s; Divya's bank is unreachable until 25 s. */
+  /** Builds a run in which client Meera pays client Divya ₹300 at 3 s; Divya's bank is unreachable until 25 s. */
   function payment(strategy?: string): Run {
     const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
     const heal = { kind: 'heal' as const, at: 25 * SECOND, fibres: ['bank-bengaluru-line'] };
@@ -342,7 +342,7 @@ describe('metrics of multi-step payments', () => {
     expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
   });
 
-  test('money is in transit until the credit, and the phone learns of it with a later status check', () => {
+  test('money is in transit until the credit, and the client learns the outcome from a later status check', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
       300, 0,
@@ -384,7 +384,7 @@ describe('metrics that reconcile payments with balances', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('the posting delay is the wait of an order from its request to its debit', () => {
+  test('`postingDelay` is the time from a payment order’s request to its debit', () => {
     const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
     const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
     const end = at(70, run);
@@ -413,7 +413,7 @@ describe('metrics that reconcile payments with balances', () => {
   });
 });
 
-test('checkers are attached only if a metric needs them', () => {
+test('consistency checkers are attached to a simulation only if a metric needs them', () => {
   const availability = { measure: 'availability' } as const;
   const bare = simulationFor(island, [availability, { measure: 'staleReads' }]);
   const observed = simulationFor(island, [

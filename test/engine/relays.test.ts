@@ -6,8 +6,8 @@ import { clientAt, scenarioFrom } from './scenarios.ts';
 const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
 
 /**
- * Only host a can apply requests. It has no queue and rejects requests while busy. Its own client keeps it busy
- * around the time that c's forwarded request, or its duplicate, arrives.
+ * Host a applies all requests and rejects them while busy. A local client keeps it busy just when a request forwarded
+ * by host c, or its duplicate, arrives.
  */
 const SCENARIO = scenarioFrom({
   name: 'relays',

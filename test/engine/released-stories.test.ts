@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('the released API lists five case studies, each with its thumbnail run and measurements', () => {
+it('the public API lists five case studies, each with its thumbnail run and measurements', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',
@@ -19,7 +19,7 @@ it('the released API lists five case studies, each with its thumbnail run and me
   }
 });
 
-it('returns a demo in its released format', () => {
+it('the public API returns a case study’s demo in the format of earlier releases', () => {
   expect(SYSTEMS[0]!.tries[1]).toEqual({
     id: 'guess',
     from: 5_000_000,

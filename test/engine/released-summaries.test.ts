@@ -1,4 +1,7 @@
-/** The released `SYSTEMS[i].told`, against the numbers of the last release that computed them by itself. */
+/**
+ * Checks that the exported case studies (`SYSTEMS`) still report the same summary numbers (`told`) as in an earlier
+ * release.
+ */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 
@@ -129,12 +132,15 @@ test.each([
       waited: 0,
     },
   ],
-])('%s, run %s, at %i s', (name, run, seconds, numbers) => {
-  const { runs, told } = SYSTEMS.find(({ scenario }) => scenario.name === name)!;
-  const simulation = createSimulation(
-    { ...runs[run]!, seed: 1, engineRevision: ENGINE_REVISION },
-    { chronicle: false },
-  );
-  simulation.runUntil(seconds * 1_000_000);
-  expect(told(simulation)).toEqual(numbers);
-});
+])(
+  'the summary of case study %s, run %s, at %i s matches the numbers of an earlier release',
+  (name, run, seconds, numbers) => {
+    const { runs, told } = SYSTEMS.find(({ scenario }) => scenario.name === name)!;
+    const simulation = createSimulation(
+      { ...runs[run]!, seed: 1, engineRevision: ENGINE_REVISION },
+      { chronicle: false },
+    );
+    simulation.runUntil(seconds * 1_000_000);
+    expect(told(simulation)).toEqual(numbers);
+  },
+);

@@ -1,6 +1,6 @@
 /**
- * Runs the sagas of `flipkart` and `microservices`, with a few customers, under random crashes and partitions. The counts
- * here use the services' stored numbers and the clients' replies, and none of the engine's measures.
+ * Runs the sagas of `flipkart` and `microservices`, with a few customers, under random crashes and partitions. The
+ * checks use only stored values and client replies, independently of the engine's metrics.
  */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
@@ -10,12 +10,12 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/** A wrong setting must be exposed by one of this many schedules. */
+/** Each deliberately faulty strategy must be exposed within this many random fault schedules. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;
 
-/** Two to five crashes, cuts and one-way blocks, which may overlap. All are over by `FAULTS_UNTIL`. */
+/** Draws two to five crashes, link cuts and one-way blocks, which may overlap and all end by `FAULTS_UNTIL`. */
 function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
   let state = Math.imul(seed, 0x9e3779b1);
   const below = (bound: number): number => {
@@ -37,7 +37,7 @@ function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
   });
 }
 
-/** Keeps these customers, who order every 1 to 2 s from 1 s to 6 s, and the services that their orders need. */
+/** Trims a scenario to the matching `customers`, who order every 1 to 2 s from 1 s to 6 s, and the services they need. */
 function shortened(scenario: Scenario, customers: RegExp, without: string[] = []): Scenario {
   const times = { start: SECOND, end: 6 * SECOND, gapMin: SECOND, gapMax: 2 * SECOND };
   const clients = scenario.clients
@@ -54,7 +54,7 @@ function shortened(scenario: Scenario, customers: RegExp, without: string[] = []
   return { ...scenario, clients, services: Object.fromEntries(kept), timeline: [] };
 }
 
-/** What each replica of the service holds for the key. */
+/** Returns the key's value at each replica of the service. */
 function heldIn(run: Simulation, service: string, key: string) {
   const index = Object.keys(run.scenario.services).indexOf(service);
   return run.replicas
@@ -65,7 +65,7 @@ function heldIn(run: Simulation, service: string, key: string) {
 const changeOf = (run: Simulation, service: string, key: string): number =>
   heldIn(run, service, key)[0]!.data! - run.scenario.services[service]!.initial[key]!;
 
-/** True if no flow has a call to make, and all replicas of each key hold the same number. */
+/** True if no saga has a call left to make, and all replicas of each key hold the same value. */
 const isSettled = (run: Simulation): boolean =>
   Object.entries(run.scenario.services).every(([service, { initial, keys = {} }]) => {
     const ends = Object.values(keys).flatMap(({ flow }) =>
@@ -111,7 +111,7 @@ function lunchDisagreements(run: Simulation): string[] {
 describe.each([
   {
     name: 'flipkart',
-    // Of these, buyers 145 and 147 have no money.
+    // Buyers 145 and 147 are included because they have no money.
     scenario: shortened(flipkart, /^buyer-([1-6]|145|147)$/, ['catalogue', 'cart']),
     settings: [{ path: 'services.stock.initial.stock:phones', value: 10 }],
     disagreements: shopDisagreements,
@@ -120,7 +120,7 @@ describe.each([
   },
   {
     name: 'microservices',
-    // The dishes of diners 5 and 10 are sold out. The kitchen's wait is shortened, so that faults meet every stage.
+    // Diners 5 and 10 order sold-out dishes. The cooking delay is shortened, so that faults hit every saga stage.
     scenario: shortened(microservices, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,
@@ -143,14 +143,14 @@ describe.each([
     const interventions = faultsOf(scenario, seed).toSorted((a, b) => a.at - b.at);
     const options = { measured: false, chronicle: false };
     const run = simulationOf({ scenario, settings, seed, interventions }, options);
-    // By then each restarted host has replayed its log, and each client has its reply or has timed out.
+    // By this time each restarted host has replayed its log, and each client has a reply or has timed out.
     run.runUntil(FAULTS_UNTIL + 2 * SECOND);
     while (!isSettled(run) && run.now < GIVE_UP_AT) run.runUntil(run.now + SECOND);
     expect(isSettled(run), `seed ${seed} has settled`).toBe(true);
     return run;
   }
 
-  test(`stock, money and orders agree after each of ${SCHEDULES} schedules`, () => {
+  test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules`, () => {
     let [disturbed, fruitful] = [0, 0];
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const run = settled(seed);
@@ -159,14 +159,17 @@ describe.each([
         disturbed++;
       if (delivered(run) > 0) fruitful++;
     }
-    // Agreement would be trivial if the faults met no saga, or if nothing was ever sold.
+    // Guard against a vacuous test: in most runs a fault must hit a saga, and something must be sold.
     expect(Math.min(disturbed, fruitful)).toBeGreaterThan(SCHEDULES / 2);
   }, 600_000);
 
-  test.each(Object.entries(wrong))('the count exposes %s: %s', (strategy, symptom) => {
-    const seeds = Array.from({ length: SEARCHED }, (_, i) => i + 1);
-    expect(seeds.some((seed) => disagreements(settled(seed, strategy)).includes(symptom))).toBe(
-      true,
-    );
-  });
+  test.each(Object.entries(wrong))(
+    'the consistency check exposes the faulty strategy %s by the mismatch: %s',
+    (strategy, symptom) => {
+      const seeds = Array.from({ length: SEARCHED }, (_, i) => i + 1);
+      expect(seeds.some((seed) => disagreements(settled(seed, strategy)).includes(symptom))).toBe(
+        true,
+      );
+    },
+  );
 });

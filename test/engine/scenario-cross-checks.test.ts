@@ -68,9 +68,12 @@ const CASES = Object.entries(EDITS).flatMap(([kind, edits]) =>
   Object.entries(edits).map(([path, edit]) => [kind, path, edit] as const),
 );
 
-test.each(CASES)('reports the problem %s at %s', (kind, path, change) => {
-  const draft = structuredClone(builtIn('mumbai')!);
-  expect(parseScenario(draft)).toMatchObject({ ok: true });
-  change(draft);
-  expect(parseScenario(draft)).toMatchObject({ ok: false, problem: { kind, path } });
-});
+test.each(CASES)(
+  'scenario validation reports the cross-field problem %s at %s',
+  (kind, path, change) => {
+    const draft = structuredClone(builtIn('mumbai')!);
+    expect(parseScenario(draft)).toMatchObject({ ok: true });
+    change(draft);
+    expect(parseScenario(draft)).toMatchObject({ ok: false, problem: { kind, path } });
+  },
+);

@@ -125,7 +125,7 @@ test('the last of duplicate fields wins, as in JSON.parse, and the duplicate is 
   expect(readJson('{"a": [{"b": 1, "b": 1}]}')).toMatchObject({ value: { twice: [] } });
 });
 
-test('cuts and timeline may be omitted', () => {
+test('a scenario file may omit the `cuts` and `timeline` fields', () => {
   const { cuts: _, timeline: __, ...plain } = mumbai;
   const parsed = parseScenario(plain);
   expect(parsed.ok && parsed.value).toEqual({ ...mumbai, cuts: [], timeline: [] });

@@ -6,7 +6,7 @@ import { withName } from '../../src/store/editor/names.ts';
 import { simulated } from './runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
-  'accepts the name %s',
+  'scenario validation accepts the name %s',
   (text) => expect(nameProblem(text, 'id')).toBeNull(),
 );
 
@@ -23,7 +23,9 @@ test.each([
   '<b>',
   '=1',
   'x'.repeat(41),
-])('rejects the name %j', (text) => expect(nameProblem(text, 'id')).not.toBeNull());
+])('scenario validation rejects the name %j', (text) =>
+  expect(nameProblem(text, 'id')).not.toBeNull(),
+);
 
 test('a scenario with Unicode and spaces in its names has the same trace hash and can be shared', () => {
   const mumbai = builtIn('mumbai')!;

@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('money created by refunds matches the banks’ balances, payment by payment', () => {
+it('the metric for money created by refunds matches the banks’ balances, payment by payment', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -52,7 +52,7 @@ it('money created by refunds matches the banks’ balances, payment by payment',
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('counts money in transit and pending payments during a partition', () => {
+it('the scoreboard counts money in transit and pending payments during a partition', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
   // Allow a difference of one payment: a follower may not have applied the latest one yet.
@@ -69,7 +69,7 @@ it('counts money in transit and pending payments during a partition', () => {
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('overdrafts and lost debits match the wallets’ balances', () => {
+it('the scoreboard’s overdrafts and lost debits match the wallets’ balances', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -94,7 +94,7 @@ it('overdrafts and lost debits match the wallets’ balances', () => {
   ]);
 });
 
-it('card sales declined later and waiting NEFT orders match the accounts', () => {
+it('the scoreboard’s counts of card sales declined later and queued NEFT transfers match the accounts', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -
@@ -107,7 +107,7 @@ it('card sales declined later and waiting NEFT orders match the accounts', () =>
   expect([value('cards-declined-later'), owed('terminals-', 'cards')]).toEqual([300, 300]);
 });
 
-it('refused reads and sold seats match the history', () => {
+it('the scoreboard’s counts of refused reads and sold seats match the operation history', () => {
   const trains = play('trains', { variant: 'cut', strategy: 'wait' }, 45);
   const refused = trains.count((one) => one.op.f === 'read' && isUnanswered(one));
   expect(refused).toBeGreaterThan(40);
@@ -120,7 +120,7 @@ it('refused reads and sold seats match the history', () => {
   expect(sold).toBeGreaterThan(90);
 });
 
-it('the page and the checker agree on which keys are registers', () => {
+it('the UI and the checker agree on which keys are registers', () => {
   for (const { scenario } of BUILT_IN_SYSTEMS)
     for (const { settings, key, isRegister } of focusOptions(scenario))
       expect([scenario.name, key, isRegister]).toEqual([

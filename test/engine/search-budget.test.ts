@@ -12,8 +12,8 @@ function whole(process: number, f: string, asked: unknown, answered: unknown, ke
 }
 
 /**
- * A history that needs an exhaustive search: twelve concurrent enqueues with one repeated value (which rules out
- * the fast path), then another value dequeued twice.
+ * A queue history that is expensive to search: twelve concurrent enqueues, two of the same value, and then a different
+ * value dequeued twice.
  */
 function hopeless(key: string): RecordedEvent[] {
   const put = Array.from({ length: 12 }, (_, at) =>
@@ -55,7 +55,8 @@ test('a key whose history is too hard to search does not hide a violation on ano
   const wrong = whole(1, 'dequeue', null, 7, 'b');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
   const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
-  // The search for 'a' is easy up to the violation on 'b', so the first violating event is known exactly.
+  // The hard part of key 'a' comes after the violation on key 'b', so the checker still identifies the first violating
+  // event.
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 3 });
   expect(judged.witness!.operations).toEqual([1]);
 });
@@ -64,7 +65,7 @@ test('with two violating objects, the earlier violation is reported', () => {
   const [early, late] = [whole(1, 'dequeue', null, 7, 'b'), whole(1, 'dequeue', null, 7, 'a')];
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...early, ...late];
   expect(judgeLinearizable(queues(events))).toMatchObject({ verdict: 'violated', firstBad: 3 });
-  // The same holds for violations one event apart, whichever object is searched first.
+  // The earlier violation is also reported if the two are one event apart, whichever object is searched first.
   const [call, end] = late;
   const [earlyCall, earlyEnd] = whole(3, 'dequeue', null, 7, 'b');
   for (const calls of [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Configurations } from '../../src/engine/checker/search/configurations.ts';
 
-test('the cache retains every configuration and counts its comparisons', () => {
+test('the linearizability search’s cache retains every configuration and counts its comparisons', () => {
   const known = new Configurations();
   const all = Array.from({ length: 1000 }, (_, at) => [at % 7, at]);
   for (const each of all) expect(known.add(each, [1, 1])).toBe(true);
@@ -10,7 +10,7 @@ test('the cache retains every configuration and counts its comparisons', () => {
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('a configuration is new only if it spent less of some resource than the cached ones', () => {
+test('a search configuration counts as new only if it used less of some resource than each cached one', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

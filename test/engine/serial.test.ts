@@ -1,4 +1,4 @@
-/** The levels SERIAL and LOCAL_SERIAL in whole runs: validation, partitions and mode switches. */
+/** Tests the Paxos levels SERIAL and LOCAL_SERIAL in full runs: validation, partitions and mode switches. */
 import { expect, test } from 'vitest';
 import { createSimulation, quorumAnalysisOf, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
@@ -29,11 +29,11 @@ test.each([
   [{ quorum: 'sloppy' }, 'serial-sloppy'],
   [{ 'dynamo.age': true }, 'serial-age'],
   [{ 'dynamo.darkAfter': ms(1000) }, 'serial-age'],
-])('SERIAL with %j is refused as %s', (fields, how) => {
+])('validation rejects SERIAL combined with %j as %s', (fields, how) => {
   expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
 });
 
-test('SERIAL with a CRDT is refused', () => {
+test('validation rejects SERIAL for a CRDT key', () => {
   const run = serialRun();
   const { scenario } = createSimulation(run);
   const main = {
@@ -44,7 +44,7 @@ test('SERIAL with a CRDT is refused', () => {
   expect(resolved).toMatchObject({ problem: { parameters: { how: 'serial-merging' } } });
 });
 
-test('a mode switch into SERIAL is refused', () => {
+test('a mode switch into the SERIAL level is rejected', () => {
   const run = serialRun({}, switchTo('ap', ms(1000)), switchTo('tunable', ms(2000)));
   const { scenario } = createSimulation(serialRun());
   expect(checkRunReferences(run, scenario)?.problem).toMatchObject({
@@ -54,7 +54,7 @@ test('a mode switch into SERIAL is refused', () => {
 });
 
 test.each(['ap', 'cp'] as const)(
-  'a switch to %s at any moment of a payment takes it at most once',
+  'a SERIAL payment is debited at most once, whenever a switch to %s interrupts it',
   (mode) => {
     for (let after = 0; after <= 200; after += 20) {
       const simulation = played(
@@ -70,7 +70,7 @@ test.each(['ap', 'cp'] as const)(
 );
 
 test.each(['tunable', 'ap'] as const)(
-  'in mode %s only one of two simultaneous payments is made, where QUORUM makes both',
+  'in mode %s, SERIAL declines one of two concurrent payments that together overdraw, while QUORUM accepts both',
   (mode) => {
     const both = [pay(ms(2000), 'asha', 400), pay(ms(2000), 'ravi', 400)];
     expect(new Set(outcomes({ ...serialRun({}, ...both), mode }))).toEqual(
@@ -80,7 +80,7 @@ test.each(['tunable', 'ap'] as const)(
   },
 );
 
-test('in a partition only the majority answers, as the quorum analysis predicts', () => {
+test('under SERIAL only the majority side of a partition answers, as the quorum analysis predicts', () => {
   const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
   const run = serialRun({}, cut, pay(ms(3000), 'asha', 100), pay(ms(3500), 'ravi', 100));
   expect(outcomes(run)).toEqual(['failed', 'ok']);

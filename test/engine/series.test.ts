@@ -35,14 +35,14 @@ test('each side’s availability counts only the requests that began and ended d
     [ms(2500), 2],
     [ms(6300), 1],
   ]);
-  // The first two hosts are the south.
+  // The first two hosts form the southern side of the partition.
   expect(latestPartition(periods)!.sides).toMatchObject([
     { name: 'south', ...countOf(within.filter(({ replica }) => replica < 2)), answered: 0 },
     { name: 'north', ...countOf(within.filter(({ replica }) => replica >= 2)) },
   ]);
 });
 
-test('a cut that only reroutes starts no new period, but each new partition does', () => {
+test('each new partition starts a new measurement period, but a cut that only reroutes traffic does not', () => {
   const interventions = [
     cut(2000, ['harbour']),
     cut(3000, ['mahim-causeway', 'dadar-sion-rail']),
@@ -57,7 +57,7 @@ test('a cut that only reroutes starts no new period, but each new partition does
   ]);
 });
 
-test('clients that are cut off from every replica are a side of their own', () => {
+test('clients that are cut off from every replica count as a separate side of the partition', () => {
   const interventions = [cut(2000, ['indore-mumbai']), pay(ms(2500), 'lata', 50)];
   const { sides } = periodsOf(played({ scenario: 'india', interventions }, 4000)).at(-1)!;
   expect(sides[1]).toMatchObject({ name: 'indore', hosts: [], answered: 0, closed: 1 });

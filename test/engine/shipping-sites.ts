@@ -46,7 +46,7 @@ export const sites = (raft: object, timeline: readonly object[]) => ({
   timeline,
 });
 
-/** Validates the scenario as a file would be. */
+/** Builds a run from `scenario`, validating it as if it had been loaded from a file. */
 export function runOf(scenario: object, seed = 1): Run {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed));

@@ -1,4 +1,7 @@
-/** Log shipping: learners with a pace, takeovers, transfers and local reads, on two or three sites. */
+/**
+ * Tests Raft log shipping on two or three sites: periodically updated learners, forced takeovers, leadership transfers
+ * and local reads.
+ */
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Operand } from '../../src/engine/reading/types.ts';
@@ -57,26 +60,26 @@ const applied = (simulation: Simulation, slot: number) => simulation.facts(slot)
 
 describe('a learner with a pace', () => {
   test.each([100_000, 2])(
-    'gets entries only at each interval, with a snapshot every %i entries',
+    'receives log entries only once per shipping interval, with a snapshot every %i entries',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [], 3 * S);
       const shipped = applied(simulation, 0);
       simulation.runUntil(3990 * MS);
       expect(applied(simulation, 1)).toBe(shipped);
       expect(applied(simulation, 2)).toBeGreaterThan(shipped + 10);
-      // Heartbeats keep its leader known, so it forwards requests.
+      // Heartbeats still tell the learner who the leader is, so it can forward requests.
       expect(value(simulation, 'unanswered')).toBe(0);
     },
   );
 
-  test('gets every entry at once when it votes', () => {
+  test('receives every log entry immediately if it is made a voter', () => {
     const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
     expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
   });
 });
 
 describe('a takeover', () => {
-  test('loses what was not shipped, counted while the old primary is still down', () => {
+  test('loses the writes that were not yet shipped, and reports them while the old primary is still down', () => {
     const simulation = played(
       ASYNC,
       [{ kind: 'crash', at: 3500 * MS, host: 'a' }, takeover(5 * S, 'b')],
@@ -91,10 +94,10 @@ describe('a takeover', () => {
     expect(lost.every(({ finishedAt }) => finishedAt > 3 * S && finishedAt < 3520 * MS)).toBe(true);
   });
 
-  test('makes two primaries in a partition, and the old one rolls back after it', () => {
+  test('creates two primaries during a partition, and the old primary rolls back once it heals', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
     expect(leaders(simulation)).toEqual(['a', 'b']);
-    // The old primary's log is the longer one, but it is not the one that counts.
+    // There are two primaries now. The `stored` metric must read the new one, although the old one's log is longer.
     expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
     simulation.runUntil(12 * S);
     expect(leaders(simulation)).toEqual(['b']);
@@ -106,13 +109,13 @@ describe('a takeover', () => {
     expect(value(simulation, 'stored')).toBe(BALANCE - paid + value(simulation, 'lostWrites')!);
   });
 
-  test('serves nobody until its delay is over', () => {
+  test('serves no request until its configured delay has passed', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b', { delay: '3 s' })]);
     expect(value(simulation, 'ok', { host: 'b', from: 3 * S, to: 6900 * MS })).toBe(0);
     expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
   });
 
-  test('yields to a later one, whose writes then count again', () => {
+  test('is overridden by a later takeover, whose primary keeps its writes', () => {
     const simulation = played(ASYNC, [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -152,7 +155,7 @@ describe('a takeover', () => {
     expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
   });
 
-  test('keeps its lost writes after a switch of mode', () => {
+  test('still has its rolled-back writes reported as lost after a mode switch', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
       ASYNC,
@@ -165,7 +168,7 @@ describe('a takeover', () => {
     expect(value(simulation, 'lostWrites', { cause: 'rollback' })).toBe(lost);
   });
 
-  test('replays alike from a clone', () => {
+  test('gives the same trace hash when the simulation is repeatedly cloned', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b', { delay: S }),
@@ -183,7 +186,7 @@ describe('a takeover', () => {
     expect(simulation.traceHash()).toBe(played(raft, timeline).traceHash());
   });
 
-  test('ends the guarantees of the mode, but not convergence', () => {
+  test('voids the linearizability and no-lost-writes guarantees, but not convergence', () => {
     const invariants = ['linearizable', 'nothing-lost', 'converged'].map((name) => ({
       name,
       promisedIn: ['cp'],
@@ -198,13 +201,14 @@ describe('a takeover', () => {
 });
 
 describe('the measures of a failover', () => {
-  test('give the recovery point and time of a lost primary', () => {
+  test('give the recovery point (RPO) and recovery time (RTO) after the primary crashes', () => {
     const timeline = [
       { kind: 'crash', at: 3500 * MS, host: 'a' },
       takeover(5 * S, 'b', { delay: S }),
     ];
     const simulation = played(ASYNC, timeline);
-    // The last shipment left at 3 s, and service resumed at 6 s.
+    // The log was last shipped at 3 s, the primary crashed at 3.5 s (0.5 s of data lost), and service resumed at 6 s (a
+    // 2.5 s outage).
     expect(value(simulation, 'recoveryPoint')! / 1000).toBeCloseTo(0.5, 0.7);
     const failed = simulation.history.filter(
       ({ replica, op, outcome }) => replica === 1 && op.f !== 'read' && outcome !== 'ok',
@@ -222,7 +226,7 @@ describe('the measures of a failover', () => {
     expect(value(calm, 'longestOutage')).toBe(0);
   });
 
-  test('give the time with two primaries, as sampling the replicas does', () => {
+  test('give a split-brain duration that matches sampling the replicas’ roles', () => {
     const pause = [
       { kind: 'pause', at: 5 * S, host: 'a' },
       { kind: 'resume', at: 6 * S, host: 'a' },
@@ -241,7 +245,7 @@ describe('the measures of a failover', () => {
   });
 
   test.each([100_000, 2])(
-    'give a follower’s lag, with a snapshot every %i entries',
+    'give a follower’s replication lag, with a snapshot every %i entries',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [cut(3500 * MS)], 7 * S);
       const seen = simulation.held(1, 'x')!.data!;
@@ -258,7 +262,7 @@ describe('a transfer', () => {
     ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
     ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
     ['to new voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
-  ])('%s loses and refuses nothing', (_, raft, more, voters) => {
+  ])('of leadership %s loses no write and fails no request', (_, raft, more, voters) => {
     const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
     const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
     expect(leaders(simulation)).toEqual(['b']);
@@ -268,14 +272,14 @@ describe('a transfer', () => {
     expect(simulation.measures().verdict).toBe('ok');
   });
 
-  test('to an unreachable replica is given up without a pause', () => {
+  test('of leadership to an unreachable replica is abandoned without interrupting service', () => {
     const simulation = played(ASYNC, [cut(3 * S), transfer(3100 * MS, 'b'), heal(5 * S)]);
     expect(leaders(simulation)).toEqual(['a']);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
     expect(value(simulation, 'latency', { host: 'a', percentile: 100 })).toBeLessThan(20);
   });
 
-  test('is refused if the replica leads already', () => {
+  test('of leadership to the current leader is rejected', () => {
     const simulation = played(ASYNC, [], 2 * S);
     expect(simulation.intervene(transfer(3 * S, 'a'))).toEqual({ kind: 'changes-nothing' });
   });
@@ -286,7 +290,7 @@ describe('local reads at a learner that is cut off at 4 s', () => {
   const local = (settings: object, more = {}) =>
     played({ ...ASYNC, reads: 'local', ...settings }, [cut(4100 * MS)], 12 * S, more);
 
-  test('of any age state it', () => {
+  test('succeed and report their staleness when there is no staleness bound', () => {
     const simulation = local({ age: true });
     expect(value(simulation, 'unanswered', reads)).toBe(0);
     expect(value(simulation, 'age', { ...reads, from: 2 * S, to: 4 * S })).toBeLessThan(1250);
@@ -297,7 +301,7 @@ describe('local reads at a learner that is cut off at 4 s', () => {
   test.each([
     ['refuse', 'too-old'],
     ['forward', 'no-leader'],
-  ])('with a bound end when it is reached (%s)', (whenStale, reason) => {
+  ])('fail once the staleness bound `maxAge` is exceeded (whenStale: %s)', (whenStale, reason) => {
     const simulation = local({ maxAge: '3 s', whenStale });
     expect(value(simulation, 'availability', { ...reads, from: 2 * S, to: 6700 * MS })).toBe(1);
     const late = { ...reads, from: 7 * S };
@@ -306,7 +310,7 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     );
   });
 
-  test('with a bound are all answered by a service on one host', () => {
+  test('never exceed the staleness bound if the service has only one host', () => {
     const { services, clients } = sites({ reads: 'local', maxAge: S, whenStale: 'refuse' }, []);
     const simulation = played({}, [], 12 * S, {
       services: { main: { ...services.main, hosts: ['a'] } },
@@ -367,7 +371,7 @@ test('a move lapses under a strategy that gives its client a service without tha
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client that follows another reads its writes at a learner, with a session and not without', () => {
+test('a client that reads another client’s writes at a learner gets stale reads only without a session', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],
@@ -385,7 +389,7 @@ test('a client that follows another reads its writes at a learner, with a sessio
   expect(staleReads(true)).toBe(0);
 });
 
-test('a link keeps transfers and takeovers, with and without their optional fields', () => {
+test('a share link preserves leadership transfers and takeovers, with and without their optional fields', () => {
   const interventions = [
     transfer(2 * S, 'b'),
     transfer(3 * S, 'c', { hosts: ['a', 'c'] }),
@@ -402,7 +406,7 @@ test.each([
   ['maxAge', S],
   ['session', true],
   ['whenStale', 'refuse'],
-])('%s is refused unless reads are local', (field, setting) => {
+])('the Raft setting %s is rejected unless `reads` is `local`', (field, setting) => {
   for (const reads of [{}, { reads: 'follower' }])
     expect(() => played({ ...reads, [field]: setting }, [], 1)).toThrow(
       `"services.main.raft.${field}","parameters":{"how":"not-local"`,

@@ -22,7 +22,7 @@ function boardsOf(settings: Setting[], more?: Partial<Run>) {
   return { mode, dynamo };
 }
 
-test('only the last selected strategy applies', () => {
+test('if a run’s settings select several strategies, only the last one applies', () => {
   const dynamo = { age: true, darkAfter: 10_000_000 };
   expect(boardsOf([choose('wait')])).toEqual({ mode: 'cp' });
   expect(boardsOf([choose('wait'), choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
@@ -103,7 +103,7 @@ test('an invariant’s promisedIn may name a strategy only if that strategy exis
   });
 });
 
-test('a link preserves the scenario’s strategies and the selected one', () => {
+test('a share link preserves the scenario’s strategies and the selected one', () => {
   const run = runWith([choose('say-how-old')]);
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');

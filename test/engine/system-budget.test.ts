@@ -1,4 +1,4 @@
-/** The work that checking a system may cause, counted in resolved scenarios. */
+/** Bounds the work of validating a case study, measured by how many scenarios get resolved. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';
@@ -8,13 +8,13 @@ import { SetupResolver } from '../../src/engine/systems/setup-resolver.ts';
 beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
 afterEach(() => vi.restoreAllMocks());
 
-/** Each resolution makes a new object, and the cache returns an earlier one. */
+/** Counts uncached scenario resolutions: each returns a new object, whereas a cache hit returns an earlier one. */
 function resolutions(): number {
   const { results } = vi.mocked(SetupResolver.prototype).resolve.mock;
   return new Set(results.filter(({ type }) => type === 'return').map(({ value }) => value)).size;
 }
 
-/** As many tries and steps as a system may have. */
+/** Builds the maximum number of demos (16) and steps per demo (64) that a case study may have. */
 const triesOf = (action: (step: number) => object) =>
   Array.from({ length: 16 }, (_, i) => ({
     id: `try-${i}`,
@@ -23,18 +23,18 @@ const triesOf = (action: (step: number) => object) =>
   }));
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
-test('1,024 steps between two modes resolve each mode once', () => {
+test('validating 1,024 demo steps that alternate between two modes resolves each mode’s scenario once', () => {
   expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });
 
-test('leaving out a broken part resolves nothing again', () => {
+test('dropping an invalid demo from a case study resolves no scenario a second time', () => {
   const tries = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
   expect(systemOf({ ...mumbai, system: { tries } })?.record.tries).toHaveLength(15);
   expect(resolutions()).toBe(3);
 });
 
-test('a system with more than 128 distinct setups is refused after 128', () => {
+test('a case study with more than 128 distinct configurations is rejected after resolving only 128', () => {
   const tries = triesOf((step) => ({
     kind: 'settings',
     settings: [{ path: 'detectionDelay', value: 1000 * (step + 1) }],

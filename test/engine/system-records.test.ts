@@ -93,7 +93,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
-  test('says in `teaches` which group of the gallery lists it', () => {
+  test('names its gallery group in the `teaches` field', () => {
     expect(TOPICS).toContain(system.teaches);
   });
 

@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('a claimed range tolerates three outliers in a hundred runs, but an exact value none', () => {
+test('a case study’s claim about a range tolerates three outliers in 100 runs, but a claim of an exact value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -14,7 +14,7 @@ test('a claimed range tolerates three outliers in a hundred runs, but an exact v
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('a claimed mean is enforced only once there are a hundred runs', () => {
+test('a case study’s claim about a mean is enforced only over at least 100 runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
@@ -70,8 +70,9 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   });
 });
 
-test('a claim fails if the state that should trigger its fault never occurs', () => {
-  // The claim's fault waits for a prepared participant, which never occurs without the two-phase commit strategy.
+test('a case study’s claim fails if the state that should trigger its fault never occurs', () => {
+  // This claim injects its fault once a two-phase commit is prepared. Removing its strategy means that this never
+  // happens.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);
@@ -80,16 +81,22 @@ test('a claim fails if the state that should trigger its fault never occurs', ()
 test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
-])('the released API’s version of %s measures the same values in its run %s', (name, run) => {
-  const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
-  const [{ runs, claims, unmeasured }, system] = [SYSTEMS[position]!, BUILT_IN_SYSTEMS[position]!];
-  const values = claims
-    .filter((claim) => claim.run === run)
-    .map(({ id, at = system.scenario.duration, measure }) => {
-      const seeded = { ...runs[run]!, seed: 7, engineRevision: ENGINE_REVISION };
-      const simulation = simulated(seeded, at, { measured: !unmeasured });
-      return [id, measure(simulation)] as const;
-    });
-  const setup = system.claims.find((claim) => runName(system, claim) === run)!;
-  expect(new Map(values)).toEqual(measureClaims(system, setup, 7));
-});
+])(
+  'the public API’s version of the case study %s measures the same values in its run %s',
+  (name, run) => {
+    const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
+    const [{ runs, claims, unmeasured }, system] = [
+      SYSTEMS[position]!,
+      BUILT_IN_SYSTEMS[position]!,
+    ];
+    const values = claims
+      .filter((claim) => claim.run === run)
+      .map(({ id, at = system.scenario.duration, measure }) => {
+        const seeded = { ...runs[run]!, seed: 7, engineRevision: ENGINE_REVISION };
+        const simulation = simulated(seeded, at, { measured: !unmeasured });
+        return [id, measure(simulation)] as const;
+      });
+    const setup = system.claims.find((claim) => runName(system, claim) === run)!;
+    expect(new Map(values)).toEqual(measureClaims(system, setup, 7));
+  },
+);

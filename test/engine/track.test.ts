@@ -23,14 +23,17 @@ describe('measures of the values that reads returned', () => {
   test.each([
     ['largestRise', 1],
     ['largestDrop', -1],
-  ] as const)('%s is the largest step between two reads, and names the later', (measure, sign) => {
-    const value = Math.max(...steps.map((step) => sign * step));
-    expect(value).toBeGreaterThan(10_000);
-    const operations = [reads[steps.indexOf(sign * value) + 1]!.id];
-    expect(evaluate({ measure, client }, run)).toEqual({ value, operations });
-  });
+  ] as const)(
+    '%s is the largest change between consecutive reads, and cites the later read',
+    (measure, sign) => {
+      const value = Math.max(...steps.map((step) => sign * step));
+      expect(value).toBeGreaterThan(10_000);
+      const operations = [reads[steps.indexOf(sign * value) + 1]!.id];
+      expect(evaluate({ measure, client }, run)).toEqual({ value, operations });
+    },
+  );
 
-  test('longestUnchanged runs from the first read of a value to the first of the next', () => {
+  test('longestUnchanged is the longest time from first reading a value to first reading the next', () => {
     const changes = reads.filter((_, i) => values[i] !== values[i - 1]);
     const gaps = changes.slice(1).map((one, i) => one.finishedAt - changes[i]!.finishedAt);
     expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(
@@ -39,7 +42,7 @@ describe('measures of the values that reads returned', () => {
   });
 
   test.each([50, 100])(
-    'valueAge at percentile %i counts from the write that was read',
+    'valueAge at percentile %i is measured from the write whose value was read',
     (percentile) => {
       const writtenAt = (data: number): number =>
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
@@ -48,14 +51,14 @@ describe('measures of the values that reads returned', () => {
         .map((one, i) => one.finishedAt - writtenAt(values[i]!))
         .sort((a, b) => a - b);
       const { value } = evaluate({ measure: 'valueAge', percentile, client }, run);
-      // A write stores its time in whole milliseconds.
+      // Allow 1 ms of error, because a write stores its time in whole milliseconds.
       expect(
         Math.abs(value! - ages[Math.ceil((ages.length * percentile) / 100) - 1]! / 1000),
       ).toBeLessThan(1);
     },
   );
 
-  test('never compare the reads of different clients, and have no age without reads', () => {
+  test('never compare different clients’ reads, and valueAge is null for a client without reads', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
       evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,
@@ -64,7 +67,7 @@ describe('measures of the values that reads returned', () => {
 });
 
 describe('a track', () => {
-  test('is travelled at its speed, up to its end', () => {
+  test('gives a position that advances at the configured speed and stops at the end of the route', () => {
     const length = trackLength(track, scenario);
     expect(length / 1000).toBeCloseTo(6.4, 1);
     expect(trackPosition(track, scenario, 36_000)).toBe(2900 + 250);
@@ -79,7 +82,7 @@ describe('a track', () => {
     [{ fromSite: 'worli' }, ['track.fromSite unknown-reference']],
     [{ toSite: 'bkc' }, ['track.toSite duplicate']],
     [{ speed: 0 }, ['track.speed out-of-range']],
-  ])('with %j has the problems %j', (change, expected) => {
+  ])('with the fields %j gives the validation problems %j', (change, expected) => {
     const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
     const { problems } = judgeSystem(file, false);
     expect(problems.map(({ path, kind }) => `${path} ${kind}`)).toEqual(expected);

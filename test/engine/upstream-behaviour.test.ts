@@ -7,7 +7,7 @@ import { changes, isolation, pays, reads, reported, triangle } from './small.ts'
 
 const SHIPPED = { settings: [{ path: 'asShipped', value: true }] };
 
-/** A three-node Raft scenario in which north wins the first election. */
+/** A three-node Raft scenario in which the host `north` wins the first election. */
 const raft = (own: RaftScenarioSettings = {}, more: Partial<Scenario> = {}): Scenario =>
   triangle({ mode: 'cp', raft: { start: { north: { elapsed: ms(2000) } }, ...own } }, more);
 const steadily = (client: string): Intervention[] =>

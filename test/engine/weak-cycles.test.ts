@@ -5,7 +5,7 @@ import type { OrderEdge } from '../../src/engine/checker/weak/cycle.ts';
 const path = (...places: readonly number[]): OrderEdge[] =>
   places.slice(1).map((to, at) => ({ from: places[at]!, to, why: 'session' }));
 
-test('finds a cycle when two cycles are joined by a long path', () => {
+test('cycle detection finds a cycle in a graph where two cycles are joined by a long path', () => {
   const between = Array.from({ length: 100 }, (_, at) => at);
   const edges = [...path(...between), ...path(100, 101, 100, 0), ...path(99, 102, 103, 102)];
   const found = contradictionIn(104, edges)!;
@@ -13,7 +13,7 @@ test('finds a cycle when two cycles are joined by a long path', () => {
   expect(contradictionIn(104, path(...between, 102, 103, 100, 101))).toBeNull();
 });
 
-test('reports the shortest of several cycles', () => {
+test('cycle detection reports the shortest of several cycles', () => {
   const edges = [...path(0, 1, 2, 3, 0), ...path(3, 4, 5, 3), ...path(5, 6, 5)];
   expect(contradictionIn(7, edges)!.cycle.map(({ from }) => from)).toEqual([5, 6]);
 });

@@ -36,7 +36,7 @@ const RELEASED = Object.values(
   import.meta.glob<string>('../links/*.link', { query: '?raw', import: 'default', eager: true }),
 ).map((text) => text.trim());
 
-/** An accepted run must also be playable, so a sample of them is simulated briefly. */
+/** Percentage of accepted runs that are also simulated briefly, to check that they are playable. */
 const PLAYED_PERCENT = 2;
 const MOMENT = 50_000;
 const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
@@ -96,7 +96,7 @@ const STORED_MAX = 11_000;
 const links: Reader = {
   damaged: (dice) => {
     if (dice.chance(30)) return corruptText(dice.oneOf(LINKS), dice);
-    // Valid encoding around corrupted data, as only a deliberately crafted link would have.
+    // Corrupt the data before encoding it, so that the link decodes and the corruption reaches validation.
     const tuple = dice.oneOf(TUPLES);
     const text = dice.chance(20)
       ? corruptText(tuple, dice)

@@ -63,7 +63,7 @@ async function mostWork(seeds: number): Promise<ShardResult['work']> {
     try {
       answer(text, dice);
     } catch {
-      // The main loop below reports this input as a crash.
+      // Ignore the error here: the main loop below reports this input as a crash.
     }
     const most = await entered(session);
     if (most > work.most) work = { most, seed };

@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test('the cases covered every scenario, both verdicts, and unchecked keys', () => {
+test('the export test cases covered every scenario, both verdicts, and unchecked keys', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });

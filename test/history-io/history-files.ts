@@ -155,18 +155,16 @@ export const historyArbitrary: fc.Arbitrary<RecordedHistory> = fc
   );
 
 function eventsOf(specs: readonly OperationSpec[]): fc.Arbitrary<RecordedEvent[]> {
-  const operation = fc
-    .constantFrom(...specs)
-    .chain(([f, asked, answered]) =>
-      asked.chain((question) =>
-        fc.record({
-          f: fc.constant(f),
-          asked: fc.constant(question),
-          answered: answered ?? fc.constant(question),
-          type: fc.constantFrom('ok', 'fail', 'info'),
-        }),
-      ),
-    );
+  const operation = fc.constantFrom(...specs).chain(([f, asked, answered]) =>
+    asked.chain((question) =>
+      fc.record({
+        f: fc.constant(f),
+        asked: fc.constant(question),
+        answered: answered ?? fc.constant(question),
+        type: fc.constantFrom('ok', 'fail', 'info'),
+      }),
+    ),
+  );
   const keys = fc.constantFrom([null], ['x', '12', 'a key'], [null, 'x']);
   const moves = fc.array(fc.tuple(fc.nat(3), operation, fc.nat(2)), { minLength: 1 });
   return fc.tuple(keys, moves).map(([names, list]) => played(list, names));

@@ -9,7 +9,7 @@ const RUNS = process.env['PROVE'] ? 5_000 : 500;
 interface Client {
   process: number;
   open: { readonly f: string; readonly value: unknown } | null;
-  /** The reply to come. Undefined until the operation takes effect. */
+  /** The operation's eventual reply. Undefined until the operation takes effect. */
   answer: readonly [type: string, value: unknown] | undefined;
 }
 

@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('keys are recognised from a cas or a transaction, without any read', () => {
+test('a Maelstrom history’s keys are recognised from a CAS or a transaction, even without any read', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -176,7 +176,7 @@ test.each([
   expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
 });
 
-test('a broadcast workload is checked as an eventually consistent set', () => {
+test('a Maelstrom broadcast workload is checked as an eventually consistent set', () => {
   const text = edn(...done(0, 'broadcast', 3), ...reads(1, 'nil'), ...reads(1, '[3]'));
   expect(judged(text).judgement).toMatchObject({ model: 'eventual-set', verdict: 'ok' });
 });

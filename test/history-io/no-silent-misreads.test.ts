@@ -16,7 +16,7 @@ const RUNS = process.env['PROVE'] ? 5000 : 400;
 
 type Type = RecordedEvent['type'];
 type Fields = Readonly<Record<string, unknown>>;
-/** Extra fields, and the outcome that their author means by them. */
+/** Fields to add to a completion event, and the outcome that they are meant to express. */
 type Change = readonly [fields: Fields, meaning: Type];
 type Write = (events: readonly RecordedEvent[], changed: number, fields: Fields) => string;
 
@@ -137,7 +137,8 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // Porcupine's `Input` object has no status fields, so every change there gives a warning.
+    // Status fields inside Porcupine's `Input` object mean nothing to the importer, so there only a warning is
+    // expected.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -36,14 +36,17 @@ test.runIf(isThere).each([
   ['etcd-even.jsonl', asLog],
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
-])('%s gives the same first violating events in its original notation', (name, write) => {
-  const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
-  const verdicts = lines.map((line) => {
-    const { id, firstBad } = JSON.parse(line) as { id: string; firstBad: number | null };
-    const [record] = read(write(readOne(line)));
-    const judged = judgeRecord(record!);
-    const found = judged.kind === 'history' ? judged.judgement.firstBad : judged;
-    return [id, found, firstBad];
-  });
-  expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);
-});
+])(
+  '%s gives the same first violating events when rewritten in its original file format',
+  (name, write) => {
+    const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
+    const verdicts = lines.map((line) => {
+      const { id, firstBad } = JSON.parse(line) as { id: string; firstBad: number | null };
+      const [record] = read(write(readOne(line)));
+      const judged = judgeRecord(record!);
+      const found = judged.kind === 'history' ? judged.judgement.firstBad : judged;
+      return [id, found, firstBad];
+    });
+    expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);
+  },
+);

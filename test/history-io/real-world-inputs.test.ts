@@ -214,7 +214,7 @@ describe('history import edge cases', () => {
       ]),
     );
 
-  test('an element appended twice gives the verdict unknown', () => {
+  test('an element appended twice to a list gives the verdict unknown', () => {
     const twice = judged(txn('[:append 1 7]', '[:append 1 7]', '[:r 1 [7]]'));
     expect([twice.judgement.verdict, twice.why]).toEqual(['unknown', 'undecided']);
   });
@@ -286,7 +286,7 @@ describe('history import edge cases', () => {
   });
 });
 
-test('of two double-booked keys, the earlier violation is reported', () => {
+test('if two keys are double-booked, the earlier violation is reported', () => {
   const cas = (key: string, made: number): string[] =>
     ['invoke', 'ok'].map((type) => `0 ${type} cas ["${key}" [0 ${made}]]`);
   const text = edn(...cas('a', 1), ...cas('b', 1), ...cas('b', 2), ...cas('a', 2));

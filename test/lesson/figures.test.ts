@@ -36,7 +36,7 @@ const grid = (lesson: Lesson, step: number) =>
   );
 
 describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
-  test('the likes that each city shows during the partition add up to every replica’s merged total', () => {
+  test('the like counts that the cities show during the partition add up to every replica’s merged total', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
     const reader = new LessonEvaluator();
@@ -68,7 +68,7 @@ describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
   });
 });
 
-test('a read repair is not drawn as the reader’s write', () => {
+test('a lesson figure does not draw a read repair as a write by the reading client', () => {
   expect(grid(lessonOf('lock'), 1)).toEqual([
     'asha read 600: 3 null',
     'asha wrote 500: 3 ok',
@@ -153,7 +153,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   'lessons 1 to 8 mention every key technical term in %s',
   async (language) => {
     const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-    // The text that every reader sees, whichever options they choose.
+    // The lesson text that every learner sees, whichever options they choose.
     const seen = LESSONS.slice(0, 8)
       .flatMap(({ id, steps }) =>
         steps.flatMap(({ say, figure }) => [say, figure?.say].map((key) => words[id]![key ?? ''])),

@@ -32,14 +32,14 @@ describe('the lesson documentation', () => {
 });
 
 describe('the correct answer to a prediction question is computed from the run', () => {
-  test('it changes when the cut comes earlier', () => {
+  test('it changes when the partition starts earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
     const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 
-  test('it changes when Ravi is placed in the south', () => {
+  test('it changes when the client Ravi is placed on the southern side of the partition', () => {
     const settings = ['host', 'site'].map((field) => ({
       path: `clients.ravi.${field}`,
       value: 'worli',
@@ -47,7 +47,7 @@ describe('the correct answer to a prediction question is computed from the run',
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
-  test('no option is correct when the wallet holds more', () => {
+  test('no option is correct when the wallet starts with a higher balance', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
     const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
@@ -149,7 +149,7 @@ test.each<[Condition, boolean]>([
   [['asha.sees', '<=', 5], false],
   [['asha.sees', 'is', null], true],
   [['asha.says', 'in', ['failed', 'unknown']], false],
-])('the condition %j evaluates to %s', (condition, met) => {
+])('the lesson condition %j evaluates to %s', (condition, met) => {
   expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
 });
 

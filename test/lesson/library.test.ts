@@ -41,7 +41,7 @@ const RIGHT: Readonly<Record<string, readonly string[]>> = {
 const UNSOLVABLE = ['quorum andRight', 'beat choose'];
 
 describe.each(LESSONS)('the $id lesson', (lesson) => {
-  test('makes only claims that its runs bear out, on every seed tested', () => {
+  test('makes only statements that its simulated runs confirm, on every seed tested', () => {
     const seeds = [
       lesson.run.seed,
       ...Array.from({ length: seedsOf(lesson) }, (_, i) =>
@@ -121,7 +121,7 @@ describe('exercises', () => {
     expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
   });
 
-  test('every combination of W and R that keeps the south available causes violations', () => {
+  test('every combination of W and R that keeps the partitioned southern side available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -152,7 +152,7 @@ describe('the "beat the theorem" lesson', () => {
     ]);
   });
 
-  test('has a correct strategy once the cut is removed', () => {
+  test('has a strategy that breaks no guarantee once the partition is removed', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],

@@ -56,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('a `shares` key without `join: merge` %s is migrated in an old run, and rejected in a current one', (_, written, stock) => {
+])('a `shares` key without `join: merge` %s is migrated in a run from an old engine revision, and rejected in a current one', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);

@@ -68,7 +68,10 @@ function ofExpression(code, node) {
   return [];
 }
 
-/** Returns the mutants of a condition: negated if it has no operator to swap, and false if it guards an early exit. */
+/**
+ * Returns up to two mutants of a condition: its negation (unless an operator mutant covers it), and `false` if it
+ * guards an early exit.
+ */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;
   if (!test || type === 'SwitchCase') return [];

@@ -65,7 +65,7 @@ const crowded = (mode: 'cp' | 'ap', interventions: Run['interventions']): Incide
   );
 
 test.each(['cp', 'ap'] as const)(
-  'under %s, replicas are behind from 5 s after a cut until its repair',
+  'under %s, the replication lag alert lasts from 5 s after a partition until it heals',
   (mode) => {
     const incident = crowded(mode, [
       { kind: 'cut', at: 2 * SECOND, fibres: ISLAND },
@@ -78,7 +78,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('a leader that is only slow is suspected in a false alarm', () => {
+test('suspecting a leader that is only slow is reported as a false alarm', () => {
   const links = ['coast-road', 'western-line', 'sion-panvel-bridge', 'airoli', ...ISLAND];
   const { kpis, suspicions } = crowded(
     'cp',

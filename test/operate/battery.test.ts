@@ -34,7 +34,7 @@ const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
 describe('the battery', SLOW, () => {
-  test('replaces the scenario’s own faults, and finds that CP keeps its guarantees but misses the SLA', () => {
+  test('replaces the scenario’s faults with its standard fault tests, and finds that CP keeps its guarantees but misses the SLA', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
@@ -53,7 +53,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('finds that AP meets the SLA but loses writes, also in a restart if its commit log is periodic', () => {
+  test('finds that AP meets the SLA but loses writes, even in a restart if the commit log syncs periodically', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -65,7 +65,7 @@ describe('the battery', SLOW, () => {
     });
   });
 
-  test('finds a payment switch that makes money, in a run that replays from its link', () => {
+  test('detects a payment coordinator that creates money, in a run that replays from its share link', () => {
     const { all, verdicts } = batteryOf(
       runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }),
     );
@@ -78,7 +78,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('does not call a run without any answer kept, and fails its availability', () => {
+  test('rates a run in which no request is answered as `untested`, and fails its availability check', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
@@ -111,7 +111,7 @@ describe('the battery', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('answers for capacity from a run at twice the load', () => {
+  test('decides the capacity check from a run at twice the normal load', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),
@@ -130,7 +130,7 @@ describe('the battery', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'explains every request that goes wrong in %s, and finds no guarantee broken',
+    'finds a cause for every failed or inconsistent request in %s, and no violated guarantee',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

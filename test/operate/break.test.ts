@@ -54,7 +54,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
   );
 
   test.each(['mumbai', 'india'])(
-    'finds the fewest links that silence a client in %s',
+    'finds the fewest link cuts that leave a client without service in %s',
     (scenario) => {
       const { found } = search({ scenario }, 'outage');
       const simulation = replayed(found);
@@ -82,11 +82,11 @@ describe('Break my system', { timeout: 600_000 }, () => {
     },
   );
 
-  test('finds no violation under CP, and says in how many runs', () => {
+  test('finds no violation under CP, and reports how many runs it tried', () => {
     expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
   });
 
-  test('says that nothing was tested if no client makes a request', () => {
+  test('reports that nothing was tested if no client makes a request', () => {
     const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
     const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
     const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
@@ -105,7 +105,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
     expect(replayed(found).measures().verdict).toBe('violated');
   });
 
-  test('finds a lost write in a scenario that has only traffic', () => {
+  test('finds a lost write in a scenario that has only background traffic', () => {
     const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
     expect(found).toMatchObject({ faults: [], requests: 0 });
     expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

@@ -147,7 +147,7 @@ describe('a fault that is planted alone', () => {
       'settings',
       'mode-switch',
     ],
-  ])('%s gets its class and no other', (_, run, kind, reason) => {
+  ])('%s is attributed to the expected cause category and no other', (_, run, kind, reason) => {
     const { classes, wrong, causes } = incidentOf(run);
     expect(causes.map((cause) => cause.reason)).toContain(reason);
     expect(Object.entries(classes).filter(([, count]) => count > 0)).toEqual([[kind, wrong]]);
@@ -156,16 +156,19 @@ describe('a fault that is planted alone', () => {
   test.each([
     ['majority-of-reachable', 'linearizable'],
     ['quorum-of-reachable', 'quorum-reads-are-fresh'],
-  ])('the injected bug %s is a bug, and breaks %s', (name, guarantee) => {
-    const { profile } = BUGS.find((bug) => bug.name === name)!;
-    let found = null;
-    for (let seed = 1; !found; seed++) found = trySeed(seed, profile, guarantee);
-    const { classes, broken } = incidentOf(found.run, found.run.scenario.duration);
-    expect(classes.bug).toBeGreaterThan(0);
-    expect(broken).toContain(guarantee);
-  });
+  ])(
+    'the injected bug %s is classified as a bug, and violates the guarantee %s',
+    (name, guarantee) => {
+      const { profile } = BUGS.find((bug) => bug.name === name)!;
+      let found = null;
+      for (let seed = 1; !found; seed++) found = trySeed(seed, profile, guarantee);
+      const { classes, broken } = incidentOf(found.run, found.run.scenario.duration);
+      expect(classes.bug).toBeGreaterThan(0);
+      expect(broken).toContain(guarantee);
+    },
+  );
 
-  test('a bank that is cut off is the chosen consistency of the payments that need it', () => {
+  test('payments that fail because their bank is partitioned are classified as `chosen-consistency`', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
@@ -176,7 +179,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
   const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
   const incident = incidentOf(run);
 
-  test('has classes that add up to the requests that went wrong', () => {
+  test('has per-cause counts that add up to the number of failed or inconsistent requests', () => {
     const simulation = simulated(run, UNTIL);
     const { violations, lostWrites, marks } = simulation.measures();
     const wrong = new Set([
@@ -194,7 +197,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
     expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
   });
 
-  test('is noticed within a second, by true suspicions that end with it', () => {
+  test('is detected within a second, by correct suspicions that clear after it heals', () => {
     const { suspicions, events, kpis } = incident;
     expect(suspicions.length).toBeGreaterThan(0);
     for (const { faultSince, since, until } of suspicions) {
@@ -209,14 +212,14 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
   });
 });
 
-test('a violation that a fault did not cause does not count as noticing it', () => {
+test('a violation unrelated to a fault does not count as detecting that fault', () => {
   const race = [pay(4 * SECOND, 'asha', 100), pay(4 * SECOND, 'ravi', 200)];
   const { alerts, events, kpis } = incidentOf(planted('ap', [cut(['airoli']), ...race], {}));
   expect(alerts.map(({ name }) => name)).toEqual(['violation']);
   expect([events[0]!.noticedAt, kpis.timeToDetect]).toEqual([null, null]);
 });
 
-test('a run without faults has no alert, no suspicion and nothing wrong', () => {
+test('the incident report of a fault-free run has no alert, suspicion or bad request', () => {
   expect(incidentOf(planted('cp', []))).toMatchObject({
     wrong: 0,
     alerts: [],
@@ -225,7 +228,7 @@ test('a run without faults has no alert, no suspicion and nothing wrong', () => 
   });
 });
 
-test('the worker’s report is the same whether it follows a run or starts afresh', () => {
+test('the worker’s incident report is the same whether computed incrementally or from scratch', () => {
   const ask = watcher();
   const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
   const steps = [
@@ -252,7 +255,7 @@ describe('advice', () => {
     return { others, advice: adviceOf(incidentOf(run), others, results) };
   }
 
-  test('names the mode that answers in a partition, with the figures of its own run', () => {
+  test('recommends the mode that stays available in a partition, with figures from a rerun in that mode', () => {
     const { advice } = advised(planted('cp', [cut(ISLAND)]));
     expect(advice).toMatchObject([{ id: 'ap', helps: 'unanswered', unanswered: 0 }]);
     const rerun = createSimulation(advice[0]!.run);
@@ -261,12 +264,12 @@ describe('advice', () => {
     expect(advice[0]!.inconsistent).toBeGreaterThanOrEqual(rerun.measures().staleReads);
   });
 
-  test('names CP or SERIAL, but not QUORUM, for two payments that race', () => {
+  test('recommends CP or SERIAL, but not QUORUM, for two payments that race', () => {
     const { advice } = advised(planted('ap', [pay(at, 'asha', 1), pay(at, 'ravi', 1)], {}));
     expect(advice).toMatchObject([{ id: 'cp', helps: 'inconsistent', inconsistent: 0 }]);
   });
 
-  test('is empty if no rerun helps, as when the client’s own replica is down', () => {
+  test('is empty if no alternative setting helps, as when the client’s own replica is down', () => {
     const { others, advice } = advised(
       planted('cp', [{ kind: 'crash', at, host: HOST }, check(5 * SECOND, CLIENT)], {}),
     );

@@ -21,11 +21,11 @@ function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
   }
 }
 
-test('the report states the requests that are still in the waiting room', () => {
+test('the incident report counts the requests that are still queued in the waiting room', () => {
   expectStated(crowded([{ kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 }]), 'waiting');
 });
 
-test('the report states the requests that were skipped while their client retried', () => {
+test('the incident report counts the requests that were skipped because their client was retrying', () => {
   const run = crowded([{ kind: 'cut', at: 2 * SECOND, fibres: ISLAND }]);
   const scenario = structuredClone(simulated(runOf({ mode: 'cp' }), 0).scenario);
   scenario.services['main']!.retry = { backoff: [SECOND, 2 * SECOND], id: 'same' };

@@ -52,7 +52,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
   'read-repair-writes-new-stamp': (given) => {
     const nodes = new Cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
-    // An old write reached only n0 and n1. A read repairs n2 while a newer write is in flight.
+    // Only n0 and n1 get the first write. A read repair then copies it to n2, and must not overwrite a newer write that
+    // is in flight.
     nodes.invoke(0, write(500));
     nodes.drop(0, 2);
     nodes.deliverAll();
@@ -79,7 +80,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // This write lands before the payment's read request arrives, so the payment builds on it.
+    // This write of 400 reaches the replicas before the payment reads them, so the final balance must be 300.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -175,8 +176,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // Each replica has one new change for the other, plus one that both have already; the bug counts that shared
-  // change twice.
+  // This bug adds counters when merging, so a change that both replicas already have is counted twice.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
   // All three adds happen within the same second, so tags taken from the clock would collide.
@@ -190,7 +190,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
       nodes.restart(1);
     });
   },
-  // Both proposers read the same clock.
+  // Both proposers read the same clock value, so their ballots could collide.
   'ballot-used-twice': (given) => onlyOneRivalPays(serial(3, given)),
   'accepted-value-ignored': (given) => chosenValueSurvives(serial(3, given)),
 
@@ -205,7 +205,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Two replicas share one change, then make one each. Returns true if both end up with three. */
+/** Two replicas share one change, then make one each. Returns true if both end up with all three changes. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {

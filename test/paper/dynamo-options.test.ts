@@ -130,8 +130,7 @@ test('Cassandra: speculative retry waits for a percentile of recent reads, or in
   // The percentile is recomputed only every 5 s.
   expect(rescued()).toBe(2500 * MS);
   nodes.run(5 * SECOND);
-  // The 80th percentile of the twelve reads is the tenth fastest, which took 100 ms; the two slower ones took half
-  // the timeout.
+  // The speculative retry now fires after the 80th percentile of the twelve reads so far: the tenth fastest, at 100 ms.
   expect(rescued()).toBe(100 * MS);
 });
 

@@ -1,4 +1,7 @@
-/** Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008): the rules of section 5 and the race of section 11. */
+/**
+ * Tests the rules of section 5 and the mining race of section 11 in Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash
+ * System" (2008).
+ */
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, createSimulation, scenarioProblems } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
@@ -12,7 +15,7 @@ import { SECOND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
 const PROVE = Boolean(process.env['PROVE']);
 const HOSTS = ['small', 'large'];
 
-/** Two miners, each with a phone of its own name. */
+/** Builds a scenario with two miners, each with a client of the same name. */
 function twoMiners(nakamoto: object, timeline: Intervention[] = [], balance = 500): Scenario {
   const latency = { kind: 'constant', micros: ms(5) } as const;
   return {
@@ -47,13 +50,19 @@ const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) 
 
 describe('the race between 10 % and 90 % of the mining power', () => {
   const RUNS = PROVE ? 100_000 : 3000;
-  /** For z = 1 to 6, from the negative binomial distribution (Rosenfeld 2014), and as the paper approximates them. */
+  /**
+   * Probability that a miner with 10 % of the hash power catches up after z = 1 to 6 blocks: exact (Rosenfeld 2014),
+   * and as printed in the Bitcoin paper.
+   */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
-  /** From this lead the small side draws level once in 9^8 races. */
+  /** A lead in blocks at which the race is abandoned: the 10 % miner would catch up once in 9^8 races. */
   const HOPELESS = 8;
 
-  /** The greatest height of the large side at which the small side was level with it or ahead. */
+  /**
+   * Races miners with 10 % and 90 % of the hash power. Returns the stronger one's chain height when the weaker one was
+   * last tied or ahead.
+   */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -71,7 +80,7 @@ describe('the race between 10 % and 90 % of the mining power', () => {
   }
 
   test(
-    `in ${RUNS} races the small side catches up after z blocks as often as the exact formula says`,
+    `in ${RUNS} races, the 10 % miner catches up after z blocks as often as the exact formula predicts`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -81,13 +90,13 @@ describe('the race between 10 % and 90 % of the mining power', () => {
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The paper's own figures are too low, and so many races can tell.
+      // The Bitcoin paper's approximations differ from the exact values, and 100,000 races are enough to show it.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
 });
 
-test('a payment is answered when its block gets its last confirmation, and a read sees it from then on', () => {
+test('a payment is acknowledged once its block has enough confirmations, and is visible to reads from then on', () => {
   const run = createSimulation(
     runOf({ scenario: twoMiners({ confirmations: 4 }, [pay(SECOND, 'small', 100)]) }),
   );
@@ -106,7 +115,7 @@ test('a payment is answered when its block gets its last confirmation, and a rea
   expect([outcomes(run), run.hands[2]!.seen?.data]).toEqual([['ok', 'ok', 'ok'], 400]);
 });
 
-test('of two payments that spend the same money, one chain takes one and declines the other', () => {
+test('of two payments that spend the same money, a single chain accepts one and declines the other', () => {
   const scenario = twoMiners({}, [pay(SECOND, 'small', 400), pay(SECOND, 'large', 300)]);
   const run = simulated(runOf({ scenario }));
   expect(new Set(outcomes(run))).toEqual(new Set(['declined', 'ok']));
@@ -114,7 +123,7 @@ test('of two payments that spend the same money, one chain takes one and decline
   expect(run.measures().verdict).toBe('ok');
 });
 
-test('a replica finds its blocks at the same instants with and without a partition', () => {
+test('a miner finds its blocks at the same times with and without a partition', () => {
   const minedAt = (timeline: Intervention[]) => {
     const run = createSimulation(runOf({ scenario: twoMiners({}, timeline) }), { notes: true });
     run.runUntil(60 * SECOND);
@@ -145,13 +154,13 @@ describe('after a partition', () => {
     expect([0, 1].map((slot) => run.held(slot, 'wallet')?.data)).toEqual([200, 200]);
   });
 
-  test('a discarded payment that still fits is mined again, once', () => {
+  test('a payment from the discarded fork is mined again exactly once if the balance still covers it', () => {
     const run = apart(pay(SECOND, 'small', 100), pay(SECOND, 'large', 300));
     run.runUntil(200 * SECOND);
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment is not undone while a replica that is down still has it', () => {
+  test('a payment is not counted as undone while a crashed replica’s chain still contains it', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);
@@ -180,7 +189,7 @@ describe('after a partition', () => {
     expect(run.held(1, 'wallet')?.data).toBe(balance);
   });
 
-  test('a stale read is blamed on the partition', () => {
+  test('a stale read is attributed to the partition', () => {
     const run = apart(pay(SECOND, 'large', 300), check(50 * SECOND, 'small'));
     run.runUntil(60 * SECOND);
     expect(run.measures().violations.map(({ cause }) => cause.kind)).toEqual(['cut']);
@@ -191,7 +200,7 @@ test('the payments counted as undone are those that were confirmed and are missi
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
-    // Only the balances and what clients were told: no blocks, versions or measures.
+    // Recompute from balances and client replies only, without using blocks, versions or metrics.
     const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {
       const payments = run.history.filter(({ op }) => op.key === key);
       const amounts = payments.map(
@@ -201,7 +210,7 @@ test('the payments counted as undone are those that were confirmed and are missi
         run.replicas.map(({ slot }) => 500 - run.held(slot, key)!.data!),
       );
       expect(others).toEqual([]);
-      // No rupee is spent twice: the wallet has lost exactly one of its payments' amounts.
+      // No double spend: the wallet was debited by exactly one of its payments.
       expect(amounts.length > 0 ? amounts : [0]).toContain(debited);
       const confirmed = amounts.filter((_, index) => payments[index]!.outcome === 'ok');
       return confirmed
@@ -220,7 +229,7 @@ test('the payments counted as undone are those that were confirmed and are missi
   expect(total).toBeGreaterThan(100);
 });
 
-test('a service on blocks can switch to another mode with its confirmed balances, but none can switch to it', () => {
+test('a blockchain service can switch to another mode with its confirmed balances, but no service can switch to a blockchain mode', () => {
   const to = (mode: string) =>
     ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
   for (const mode of ['cp', 'ap']) {
@@ -236,7 +245,7 @@ test('a service on blocks can switch to another mode with its confirmed balances
   expect(() => createSimulation(runOf({ scenario: twoMiners({}, [to('bft')]) }))).toThrow(/mode/);
 });
 
-test('mining power of an unknown host, and data other than wallets, are refused by name', () => {
+test('validation rejects mining power for an unknown host, and data types other than wallets', () => {
   const paths = (scenario: Scenario) => scenarioProblems(scenario).map(({ path }) => path);
   expect(paths(twoMiners({ hashPower: { huge: 5 } }))).toEqual([
     'services.main.nakamoto.hashPower.huge',

@@ -1,4 +1,4 @@
-/** Helpers that drive Paxos message by message on the bare Dynamo cluster. */
+/** Helpers that drive Paxos message by message on Dynamo replicas, without the simulation kernel. */
 import type { OperationId, ReplicaId } from '../../src/engine/model.ts';
 import type { DynamoMessage } from '../../src/engine/protocol/dynamo/types.ts';
 import { Cluster, pay, read } from '../trace/dynamo/cluster.ts';
@@ -19,7 +19,10 @@ export const inFlight = (nodes: Cluster, kind: Kind): Flight[] =>
 /** Removes all messages in flight and returns them, so that a test can lose them or deliver them late. */
 export const withhold = (nodes: Cluster): Flight[] => nodes.flights.splice(0);
 
-/** Of three replicas, `at` starts a payment and gets as far as sending Propose, with the help of n1 alone. */
+/**
+ * Starts a payment at replica `at` and runs Paxos's prepare and read rounds with n1, leaving the Propose messages in
+ * flight.
+ */
 export function proposePayment(nodes: Cluster, at: ReplicaId, amount: number): OperationId {
   const id = nodes.invoke(at, pay(amount));
   nodes.exchange(at, 1, 'paxos-prepare');
@@ -43,7 +46,7 @@ export function onlyOneRivalPays(nodes: Cluster, afterBothPropose = (): void => 
   return [first, second].filter((id) => nodes.replies.get(id)?.outcome === 'ok').length === 1;
 }
 
-/** n0's payment is chosen, but n0 is cut off before its Commit leaves. Returns true if n2 then reads it. */
+/** Paxos chooses n0's payment, but n0 is partitioned before sending Commit. Returns true if n2 then reads the payment. */
 export function chosenValueSurvives(nodes: Cluster): boolean {
   proposePayment(nodes, 0, 400);
   nodes.exchange(0, 1, 'paxos-propose');

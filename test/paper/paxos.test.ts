@@ -1,4 +1,4 @@
-/** The rules of "Paxos Made Simple" (Lamport 2001), and what Cassandra's lightweight transactions add to them. */
+/** Tests the rules of "Paxos Made Simple" (Lamport 2001), and the additions in Cassandra's lightweight transactions. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/model.ts';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
@@ -63,7 +63,7 @@ describe('an acceptor', () => {
     ['paxos-propose', 'paxos-accepted', ['paxos-prepare', 'paxos-read']],
     ['paxos-commit', 'paxos-commit-ack', ['paxos-prepare', 'paxos-read', 'paxos-propose']],
   ] as const)(
-    'answers %s only after a sync, even with a periodic commit log',
+    'answers %s only after a disk sync, even with a periodic commit log',
     (asks, answer, before) => {
       const nodes = serial(3, { commitLog: 'periodic' });
       nodes.invoke(0, pay(400));
@@ -114,7 +114,7 @@ describe('a proposer', () => {
     const id = nodes.invoke(0, pay(400));
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose', 'paxos-commit'] as const) {
       nodes.exchange(0, 1, kind);
-      // Two of five have answered: nothing new has been sent.
+      // Only two of five replicas have answered, so the next round has not started.
       expect(nodes.flights.at(-1)!.message.kind).toBe(kind);
       expect(nodes.replies.has(id)).toBe(false);
       nodes.exchange(0, 2, kind);
@@ -149,7 +149,7 @@ describe('a proposer', () => {
     expect(nodes.notesOf('paxos-promised')).toEqual([]);
   });
 
-  test('syncs its ballot before using it, and never uses it again, though its clock goes back', () => {
+  test('persists its ballot before using it, and never reuses it even if its clock goes back', () => {
     const nodes = serial(4, { outside: [0] });
     nodes.disk = 'manual';
     nodes.invoke(0, pay(100));
@@ -187,7 +187,7 @@ describe('a proposer', () => {
     expect(nodes.replies.get(id)).toMatchObject({ seen: { data: 200 }, data: 150 });
   });
 
-  test('brings a commit that only one acceptor has to a majority before it proposes', () => {
+  test('replicates a commit held by only one acceptor to a majority before it proposes', () => {
     const nodes = serial(3, { hintedHandoff: false });
     proposePayment(nodes, 0, 400);
     nodes.exchange(0, 1, 'paxos-propose');
@@ -198,7 +198,7 @@ describe('a proposer', () => {
     expect(balanceAt(nodes, 2, WITHOUT_N0)).toBe(200);
   });
 
-  test('after losing waits, then tries above the winner’s ballot, though its clock is behind', () => {
+  test('backs off after losing, then retries with a ballot above the winner’s even if its clock is behind', () => {
     const nodes = serial(3, {}, [0, 0, 60 * SECOND]);
     nodes.perform(2, pay(100), WITHOUT_N0);
     const id = nodes.perform(0, pay(100));
@@ -209,7 +209,7 @@ describe('a proposer', () => {
     expect(nodes.held()).toEqual([400, 400, 400]);
   });
 
-  test('draws its wait from a range that doubles with each loss, up to a quarter of the time-out', () => {
+  test('draws its backoff from a range that doubles with each lost round, up to a quarter of the timeout', () => {
     const nodes = serial();
     const id = nodes.invoke(0, pay(100));
     const step = { state: nodes.state(0), config: nodes.config } as DynamoStep;
@@ -222,7 +222,7 @@ describe('a proposer', () => {
     ]);
   });
 
-  test('refuses before sending anything if it knows that no majority is alive', () => {
+  test('fails a request without sending anything if it knows that no majority is alive', () => {
     const nodes = serial();
     nodes.run(SECOND, WITHOUT_N0);
     const id = nodes.invoke(0, read());
@@ -230,7 +230,7 @@ describe('a proposer', () => {
     expect(nodes.flights).toEqual([]);
   });
 
-  test('answers unknown at its time-out, and the payment can still take effect', () => {
+  test('reports an unknown outcome on timeout, and the payment can still take effect', () => {
     const nodes = serial();
     const id = proposePayment(nodes, 0, 400);
     withhold(nodes);
@@ -254,15 +254,18 @@ describe('an operation that writes nothing (CASSANDRA-12126)', () => {
     ['a read', read(), 'ok'],
     ['a declined payment', pay(700), 'declined'],
     ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
-  ])('%s shuts out a proposal that it did not see', (_, op, outcome) => {
-    const nodes = serial();
-    proposePayment(nodes, 0, 400);
-    withhold(nodes);
-    const id = nodes.perform(2, op, WITHOUT_N0);
-    expect(nodes.replies.get(id)).toMatchObject({ outcome, seen: { data: 600 } });
-    nodes.now += 5 * MS;
-    expect(balanceAt(nodes, 0, groups([0, 1]))).toBe(600);
-  });
+  ])(
+    '%s prevents an earlier proposal that it did not see from being committed later',
+    (_, op, outcome) => {
+      const nodes = serial();
+      proposePayment(nodes, 0, 400);
+      withhold(nodes);
+      const id = nodes.perform(2, op, WITHOUT_N0);
+      expect(nodes.replies.get(id)).toMatchObject({ outcome, seen: { data: 600 } });
+      nodes.now += 5 * MS;
+      expect(balanceAt(nodes, 0, groups([0, 1]))).toBe(600);
+    },
+  );
 
   test('takes three rounds, since there is nothing to commit', () => {
     const nodes = serial();
@@ -326,12 +329,15 @@ describe('LOCAL_SERIAL', () => {
   test.each([
     ['one region', 1, ['declined', 'ok']],
     ['two regions', 3, ['ok', 'ok']],
-  ])('two payments of 400 from 600 at once in %s', (_, rival, outcomes) => {
-    const nodes = serial(6, LOCAL);
-    const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];
-    nodes.run(SECOND);
-    expect(ids.map((id) => nodes.replies.get(id)!.outcome).toSorted()).toEqual(outcomes);
-  });
+  ])(
+    'two concurrent payments of 400 from a balance of 600 in %s both succeed only if their regions differ',
+    (_, rival, outcomes) => {
+      const nodes = serial(6, LOCAL);
+      const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];
+      nodes.run(SECOND);
+      expect(ids.map((id) => nodes.replies.get(id)!.outcome).toSorted()).toEqual(outcomes);
+    },
+  );
 
   test('does not forward a request to a coordinator in another region', () => {
     const nodes = serial(6, { ...LOCAL, outside: [0], membersCoordinate: true });
@@ -341,7 +347,7 @@ describe('LOCAL_SERIAL', () => {
   });
 });
 
-test('a clone of a replica in mid-round is not changed by later steps', () => {
+test('a replica state cloned in the middle of a Paxos round is unaffected by the original’s later steps', () => {
   const nodes = serial();
   proposePayment(nodes, 0, 400);
   const clone = dynamoProtocol.clone(nodes.state(0));

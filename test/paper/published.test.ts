@@ -16,8 +16,8 @@ vi.setConfig({ testTimeout: 900_000 });
 interface SmokeCheck {
   readonly runs: number;
   /**
-   * The table rows whose estimate must be within tolerance after `runs` runs. Rows with an exact value are always
-   * checked.
+   * Rows of the paper's table that must match within tolerance after `runs` runs. The others only must not clearly
+   * differ.
    */
   readonly settles: readonly string[];
   /** A deliberate change to one scenario that `runs` runs must detect. */
@@ -95,7 +95,7 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   });
 }
 
-/** Only run with PROVE=1: it needs the most runs and differs from pbs-ssd only in its delays. */
+/** This experiment runs only with PROVE=1: it needs the most runs and differs from pbs-ssd only in its delays. */
 const LONG = 'pbs-disk';
 const SELECTED = EXPERIMENTS.filter(({ id }) => process.env['PROVE'] || id !== LONG);
 
@@ -186,7 +186,7 @@ const scenarioOf = (file: string): Scenario =>
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(
-  '%s equals the lab’s scenario of that name',
+  'the scenario file %s equals the laboratory panel’s scenario of the same name',
   (file) => {
     const scenario = scenarioOf(file);
     const own = EXPERIMENTS.flatMap(({ scenarios }) => Object.values(scenarios));

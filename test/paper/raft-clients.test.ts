@@ -300,7 +300,7 @@ describe('registers', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('compare-and-set compares versions, not data', () => {
+  test('compare-and-set compares version ids, not values', () => {
     const cluster = elected({ size: 3, initial: { x: 5 } });
     const won = cluster.perform(0, { f: 'cas', key: 'x', expected: 0, data: 5 });
     const lost = cluster.perform(0, { f: 'cas', key: 'x', expected: 0, data: 6 });

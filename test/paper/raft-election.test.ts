@@ -176,7 +176,7 @@ test.each([
   },
 );
 
-test('9.6 (PreVote) a replica that is cut off does not raise its term', () => {
+test('dissertation 9.6 (PreVote): a partitioned replica does not raise its term', () => {
   const cluster = elected({ size: 3 });
   cluster.cut([2], [0, 1]);
   for (let i = 0; i < 5; i++) cluster.timeout(2);
@@ -187,7 +187,7 @@ test('9.6 (PreVote) a replica that is cut off does not raise its term', () => {
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
-test('4.2.3 a follower with a live leader rejects pre-votes', () => {
+test('dissertation 4.2.3: a follower with a live leader rejects pre-votes', () => {
   const cluster = elected({ size: 3 });
   cluster.timeout(1);
   cluster.deliver(1, 2);
@@ -198,7 +198,7 @@ test('4.2.3 a follower with a live leader rejects pre-votes', () => {
   expect(() => cluster.take(1, 2)).toThrow();
 });
 
-test('4.2.3 a follower that no longer has a leader grants pre-votes', () => {
+test('dissertation 4.2.3: a follower that no longer has a leader grants pre-votes', () => {
   const cluster = elected({ size: 3 });
   cluster.inject(2, 1, { kind: 'request-vote', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
   expect(cluster.take(1, 2).message).toMatchObject({ term: 5, granted: false });
@@ -209,7 +209,7 @@ test('4.2.3 a follower that no longer has a leader grants pre-votes', () => {
   expect(cluster.take(1, 2).message).toMatchObject({ kind: 'pre-vote-reply', granted: true });
 });
 
-test('9.6 (PreVote) a pre-vote granted for one term does not count in a later term', () => {
+test('dissertation 9.6 (PreVote): a pre-vote granted for one term does not count in a later term', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.timeout(0);
   for (const id of [1, 2]) cluster.deliver(0, id);
@@ -219,7 +219,7 @@ test('9.6 (PreVote) a pre-vote granted for one term does not count in a later te
   expect(cluster.state(0)).toMatchObject({ term: 7, role: { kind: 'pre-candidate' } });
 });
 
-test('9.6 (PreVote) granting a pre-vote changes neither the voter’s term nor its vote', () => {
+test('dissertation 9.6 (PreVote): granting a pre-vote changes neither the voter’s term nor its vote', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -227,7 +227,7 @@ test('9.6 (PreVote) granting a pre-vote changes neither the voter’s term nor i
   expect(cluster.state(1)).toMatchObject({ term: 0, votedFor: null });
 });
 
-test('6.2 (CheckQuorum) a leader without a majority for an election timeout steps down', () => {
+test('dissertation 6.2 (CheckQuorum): a leader without a majority for an election timeout steps down', () => {
   const cluster = elected({ size: 5 });
   expect(cluster.seats[0]!.timers.get('election')?.[0]).toBeLessThanOrEqual(300_001);
   cluster.timeout(0);
@@ -235,7 +235,7 @@ test('6.2 (CheckQuorum) a leader without a majority for an election timeout step
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('6.2 (CheckQuorum) the step-down timeout starts when the last heartbeat that a majority acknowledged was sent', () => {
+test('dissertation 6.2 (CheckQuorum): the step-down timeout counts from sending the last majority-acknowledged heartbeat', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');
@@ -245,7 +245,7 @@ test('6.2 (CheckQuorum) the step-down timeout starts when the last heartbeat tha
   expect(cluster.seats[0]!.timers.get('election')).toEqual([220_000, 220_000]);
 });
 
-test('6.2 (CheckQuorum) when disabled, the leader sets no step-down timer', () => {
+test('dissertation 6.2 (CheckQuorum): when disabled, the leader sets no step-down timer', () => {
   const cluster = elected({ size: 3, settings: plain });
   expect(cluster.seats[0]!.timers.has('election')).toBe(false);
 });

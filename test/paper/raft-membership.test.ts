@@ -122,7 +122,7 @@ test('a re-elected leader applies a membership request that it wrongly considere
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('4.2.1 a replica becomes a voter only after catching up on the log', () => {
+test('dissertation 4.2.1: a replica becomes a voter only after catching up on the log', () => {
   const cluster = three();
   cluster.cut([0, 1, 2], [3, 4]);
   for (let i = 0; i < 70; i++) cluster.invoke(0, write(i));
@@ -134,13 +134,13 @@ test('4.2.1 a replica becomes a voter only after catching up on the log', () => 
   expect(groups(cluster, 0)).toEqual([ALL]);
 });
 
-test('4.2.2 a leader commits its own removal without counting itself, then steps down', () => {
+test('dissertation 4.2.2: a leader commits its own removal without counting itself, then steps down', () => {
   const cluster = three();
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Deliver the commit notice, then the entry that removes the leader n0. Both n0 and n1 now hold it, but only n1
-  // counts towards the majority.
+  // Two round trips give n1 the entry that removes the leader n0. It stays uncommitted, because n0 no longer counts
+  // towards the majority.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');
@@ -168,7 +168,7 @@ test.each([1, 2])('a sole voter in a cluster of %i passes CheckQuorum by itself'
   expect(cluster.seats[0]!.timers.has('election')).toBe(true);
 });
 
-test('4.1 truncating a configuration entry restores the previous configuration', () => {
+test('dissertation 4.1: truncating a configuration entry restores the previous configuration', () => {
   const cluster = three({ preVote: false });
   cluster.cut([0, 3], [1, 2, 4]);
   cluster.configure(ALL, [0]);
@@ -180,7 +180,7 @@ test('4.1 truncating a configuration entry restores the previous configuration',
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('the configuration survives a snapshot and a crash', () => {
+test('the membership configuration survives a snapshot and a crash', () => {
   const cluster = three({ snapshotAfter: 2 });
   cluster.configure([0, 1]);
   cluster.stabilize();

@@ -143,7 +143,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.timeout(0, 'heartbeat');
       const overtaken = cluster.take(0, 1);
       cluster.invoke(0, write(7));
-      cluster.exchange(0, 1); // Committed on n0 and n1.
+      cluster.exchange(0, 1); // The entry is now committed on n0 and n1.
       cluster.inject(0, 1, overtaken.message);
       cluster.crash(0);
       cluster.inFlight.length = 0;
@@ -189,8 +189,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
     run: (cluster) => {
       cluster.elect(0);
-      // With this drift, the leader's clock counts only 208 ms while the others count 312, so its lease outlasts
-      // their election timeout.
+      // In 260 ms, the leader's slow clock counts 208 ms and the others count 312 ms, so they elect a new leader while
+      // its lease still holds.
       cluster.clocks.push(0.8, 1.2, 1.2);
       cluster.cut([0], [1, 2]);
       cluster.now = 260_000;
@@ -200,8 +200,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // The single-server change bug found after the dissertation: of four voters, n0 adds n4 while n1, unaware of
-  // that, removes n0.
+  // A bug in single-server membership changes, found after the Raft dissertation: of four voters, n0 adds n4 while n1
+  // concurrently removes n0.
   'membership-before-own-term-commit': {
     breaks: 'Leader Completeness',
     options: {
@@ -218,7 +218,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       for (const id of [2, 3]) cluster.exchange(1, id);
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
-      // The first timeout makes n0 step down; the second starts a term in which n3 has already voted.
+      // n0 needs three timeouts to win: one to step down, one for a term in which n3 has already voted, and one in
+      // `elect`.
       cluster.timeout(0);
       cluster.timeout(0);
       cluster.stabilize();

@@ -40,7 +40,7 @@ test('§5.3 a follower acknowledges entries only after they are on disk', () => 
   expect(cluster.take(1, 0).message).toMatchObject({ refused: null, index: 2 });
 });
 
-test('10.2.1 the leader pipelines entries to followers while its own disk write is pending', () => {
+test('dissertation 10.2.1: the leader pipelines entries to followers while its own disk write is pending', () => {
   const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
   cluster.invoke(0, write(7));
@@ -48,7 +48,7 @@ test('10.2.1 the leader pipelines entries to followers while its own disk write 
   expect(cluster.inFlight.map(({ to }) => to)).toEqual([1, 2, 1, 2]);
 });
 
-test('10.2.1 the leader counts toward the majority only once the entry is on its disk', () => {
+test('dissertation 10.2.1: the leader counts toward the majority only once the entry is on its disk', () => {
   const cluster = elected({ size: 3 });
   cluster.cut([0, 1], [2]);
   cluster.holdDisk(0);
@@ -62,7 +62,7 @@ test('10.2.1 the leader counts toward the majority only once the entry is on its
   expect(cluster.value(1)).toBe(7);
 });
 
-test('10.2.1 a majority of followers commits an entry that is not on the leader’s disk', () => {
+test('dissertation 10.2.1: a majority of followers commits an entry that is not on the leader’s disk', () => {
   const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
   const id = cluster.perform(0, write(7));
@@ -184,7 +184,7 @@ test('§5.3 a run of conflicting entries of one term is skipped in one step', ()
   const journals = [logOf(5, mine, 3), logOf(5, mine, 3), logOf(5, theirs, 3)];
   const cluster = elected({ size: 3, settings: plain, journals });
   const refusals = cluster.notes.filter(({ note }) => note.kind === 'refused-entries');
-  // The second rejection answers a message sent before the first rejection arrived.
+  // Two rejections rather than one, because the leader sent a second message before the first rejection arrived.
   expect(refusals).toHaveLength(2);
   expect(terms(cluster, 2)).toEqual([...mine, 6]);
 });
@@ -251,18 +251,18 @@ test('§5.3 reordered AppendEntries converge without a flood of retransmissions'
   expect(sent.length).toBeLessThan(60);
 });
 
-test('§5.4.2, Figure 8: an entry of an old term is not committed by counting', () => {
+test('§5.4.2, Figure 8: an entry of an old term is not committed by counting replicas', () => {
   const old = Array.from({ length: 65 }, () => 2);
   const journals = [logOf(3, [1, ...old], 3), logOf(3, [1], 3), logOf(3, [1], 3)];
   const cluster = new Cluster({ size: 3, settings: plain, journals });
   cluster.timeout(0);
   cluster.exchange(0, 1);
-  cluster.deliver(0, 1); // Refused: the follower has no such entry.
-  cluster.exchange(1, 0); // The first 64 old entries.
+  cluster.deliver(0, 1); // The follower rejects this AppendEntries, because it lacks the preceding entry.
+  cluster.exchange(1, 0); // Delivers the first 64 old-term entries.
   cluster.deliver(1, 0);
   expect(cluster.state(0).role).toMatchObject({ progress: [{}, { match: 65 }, {}] });
   expect(cluster.state(0).commitIndex).toBe(0);
-  cluster.deliver(0, 1); // The remaining entries and the leader's no-op, which commits them all.
+  cluster.deliver(0, 1); // Delivers the remaining entries and the leader's no-op, which commits them all.
   cluster.deliver(1, 0);
   expect(cluster.state(0).commitIndex).toBe(67);
 });

@@ -1,4 +1,7 @@
-/** The rules of Algorithm 1 in "The latest gossip on BFT consensus", on one of four replicas. Titles give its lines. */
+/**
+ * Tests Tendermint's Algorithm 1 ("The latest gossip on BFT consensus") on one of four replicas. Test titles cite its
+ * line numbers.
+ */
 import { expect, test } from 'vitest';
 import { operationId } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
@@ -22,7 +25,9 @@ const NAMES = new Map<unknown, string>([
   [null, 'nil'],
 ]);
 
-/** At height 1, replica r proposes in round r. Messages to itself arrive at once. */
+/**
+ * Builds a driver for one replica. At height 1, replica r proposes in round r. Self-addressed messages arrive at once.
+ */
 function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
@@ -76,7 +81,7 @@ function replica(self = 3, byzantine: number[] = [], seed?: number) {
       timers.clear();
       step({ kind: 'started' });
     },
-    /** Its own votes so far. */
+    /** Returns the votes that this replica has sent so far. */
     cast: () =>
       sent
         .filter(({ to, message }) => to === (self + 1) % 4 && 'value' in message)
@@ -84,7 +89,7 @@ function replica(self = 3, byzantine: number[] = [], seed?: number) {
           ({ message: { kind, round, value } }) =>
             `${String(kind)} ${String(round)} ${NAMES.get(value) ?? 'other'}`,
         ),
-    /** Locks A in round 0, which then ends without a decision. */
+    /** Makes the replica lock block A in round 0, then ends that round without a decision. */
     lockA() {
       api.proposal(0, A);
       api.votes('prevote', 0, A, [0, 1]);
@@ -104,7 +109,7 @@ test('any two quorums share a correct replica, and the correct replicas alone ar
   expect([4, 7, 10].map(quorumAmong)).toEqual([3, 5, 7]);
 });
 
-test('22, 36, 49: each step needs 2f + 1 votes, and the client is answered after the last', () => {
+test('Algorithm 1, lines 22, 36, 49: each step needs 2f + 1 votes, and the client is answered after the last step', () => {
   const one = replica();
   one.step({ kind: 'invoke', request: payment(1) });
   one.proposal(0, A);
@@ -118,7 +123,7 @@ test('22, 36, 49: each step needs 2f + 1 votes, and the client is answered after
   expect(one.state()).toMatchObject({ block: A, locked: null, valid: null, log: [] });
 });
 
-test('22: a proposal out of turn is ignored, and a second one of the same round gets no vote', () => {
+test('Algorithm 1, line 22: a proposal from the wrong proposer is ignored, and a second proposal in a round gets no vote', () => {
   const one = replica();
   one.proposal(0, B, -1, { by: 1 });
   expect(one.cast()).toEqual([]);
@@ -127,7 +132,7 @@ test('22: a proposal out of turn is ignored, and a second one of the same round 
   expect(one.cast()).toEqual(['prevote 0 1']);
 });
 
-test('23: a block that repeats a decided request is not valid', () => {
+test('Algorithm 1, line 23: a block that repeats an already decided request is invalid', () => {
   const one = replica();
   one.proposal(0, A);
   one.votes('precommit', 0, A, [0, 1, 2]);
@@ -141,17 +146,20 @@ test('23: a block that repeats a decided request is not valid', () => {
 test.each([
   ['the locked block', A, 'prevote 1 1'],
   ['nil in place of another block', B, 'prevote 1 nil'],
-])('23: a locked replica prevotes for %s, also after a restart', (_, proposed, vote) => {
-  for (const restarts of [false, true]) {
-    const one = replica().lockA();
-    if (restarts) one.restart();
-    one.proposal(1, proposed);
-    one.votes('prevote', 1, null, [2]);
-    expect(one.cast()).toContain(vote);
-  }
-});
+])(
+  'Algorithm 1, line 23: a locked replica prevotes for %s, even after a restart',
+  (_, proposed, vote) => {
+    for (const restarts of [false, true]) {
+      const one = replica().lockA();
+      if (restarts) one.restart();
+      one.proposal(1, proposed);
+      one.votes('prevote', 1, null, [2]);
+      expect(one.cast()).toContain(vote);
+    }
+  },
+);
 
-test('28: a lock gives way only to 2f + 1 prevotes of a later round that the replica has seen itself', () => {
+test('Algorithm 1, line 28: a locked replica prevotes for another block only after seeing 2f + 1 prevotes for it from a later round', () => {
   const one = replica().lockA();
   one.proposal(2, B, 1);
   one.votes('prevote', 2, B, [0]);
@@ -161,7 +169,7 @@ test('28: a lock gives way only to 2f + 1 prevotes of a later round that the rep
   expect(one.cast().at(-1)).toBe('prevote 2 2');
 });
 
-test('29: prevotes of a round before the lock do not open it', () => {
+test('Algorithm 1, line 29: prevotes from a round before the locked round do not release the lock', () => {
   const one = replica();
   one.votes('prevote', 0, B, [0, 1, 2]);
   one.proposal(1, A);
@@ -172,7 +180,7 @@ test('29: prevotes of a round before the lock do not open it', () => {
   expect(one.cast().at(-1)).toBe('prevote 2 nil');
 });
 
-test('16: the proposer proposes the valid block again, with its round', () => {
+test('Algorithm 1, line 16: the proposer re-proposes its valid block, with the round in which it became valid', () => {
   const one = replica(1);
   one.step({ kind: 'invoke', request: payment(9) });
   one.proposal(0, A);
@@ -186,7 +194,7 @@ test('16: the proposer proposes the valid block again, with its round', () => {
   });
 });
 
-test('36: prevotes that come after a precommit for nil make the block valid, but not locked', () => {
+test('Algorithm 1, line 36: prevotes that arrive after a nil precommit make the block valid, but not locked', () => {
   const one = replica();
   one.proposal(0, A);
   one.votes('prevote', 0, A, [0]);
@@ -197,7 +205,7 @@ test('36: prevotes that come after a precommit for nil make the block valid, but
   expect(one.state()).toMatchObject({ locked: null, valid: { block: A, round: 0 } });
 });
 
-test('34, 44, 47, 57: without 2f + 1 votes no timeout ends a round, and each round waits longer', () => {
+test('Algorithm 1, lines 34, 44, 47, 57: no timeout ends a round without 2f + 1 votes, and timeouts grow each round', () => {
   const one = replica();
   one.step({ kind: 'invoke', request: payment(1) });
   expect([...one.timers]).toEqual([['propose', 300]]);
@@ -211,7 +219,7 @@ test('34, 44, 47, 57: without 2f + 1 votes no timeout ends a round, and each rou
   expect([...one.timers]).toEqual([['propose', 400]]);
 });
 
-test('49: precommits of an earlier round decide, once the block itself has come', () => {
+test('Algorithm 1, line 49: precommits from an earlier round decide a block once its proposal arrives', () => {
   const one = replica().lockA();
   one.votes('precommit', 0, B, [0, 1, 2]);
   expect(one.state().block.height).toBe(0);
@@ -219,7 +227,7 @@ test('49: precommits of an earlier round decide, once the block itself has come'
   expect(one.state().block).toBe(B);
 });
 
-test('55: f + 1 replicas in a later round take a replica there, and f do not', () => {
+test('Algorithm 1, line 55: a replica skips to a later round on messages from f + 1 replicas in that round, but not f', () => {
   const one = replica();
   one.votes('prevote', 5, null, [0]);
   one.votes('precommit', 5, null, [0]);
@@ -237,7 +245,7 @@ test('a restarted replica does not vote again in the same step', () => {
   expect(one.cast()).toEqual(['prevote 0 1']);
 });
 
-test('a Byzantine replica proposes two blocks, and sends each replica that one’s own vote', () => {
+test('a Byzantine replica proposes two blocks, and sends each peer a vote that matches the peer’s own', () => {
   const one = replica(0, [0]);
   one.step({ kind: 'invoke', request: payment(1) });
   one.votes('prevote', 0, A, [1]);

@@ -116,7 +116,7 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
     // In each city either all requests succeed or none do; a mix fails the test.
     if (answered.length === 0) return null;
-    // Under Paxos, a request that meets a rival for its wallet starts again and can miss the deadline.
+    // Under Paxos, a request that contends with another for the same wallet restarts and can miss its deadline.
     if (service.write === 'SERIAL') expect(answered.length).toBeGreaterThan(0.8 * asked.length);
     else expect(answered).toHaveLength(asked.length);
     const times = answered.map(({ invokedAt, finishedAt }) => finishedAt - invokedAt);

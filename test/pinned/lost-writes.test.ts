@@ -19,7 +19,7 @@ function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   return { ...counts, sum: found.reduce((sum, { at, version }) => sum + at + version, 0) };
 }
 
-test('pins the lost writes when a replica is down for longer than the hint window', () => {
+test('the lost writes match recorded values when a replica is down for longer than the hint window', () => {
   const host = 'vashi';
   const interventions = [
     { kind: 'crash', at: 12_000_000, host },
@@ -29,7 +29,7 @@ test('pins the lost writes when a replica is down for longer than the hint windo
 'concurrent-lww': 114, sum: 14_716_622_456 });
 });
 
-test('pins the lost writes under a partition, a crash and clock skew', () => {
+test('the lost writes match recorded values under a partition, a crash and clock skew', () => {
   const host = 'delhi-2';
   const interventions = [
     { kind: 'skew', at: 9_000_000, host: 'mumbai-1', offset: 400_000 },

@@ -58,7 +58,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
   });
 });
 
-test('half-done write: the violation is caused by replication lag, not a partition', () => {
+test('partially replicated write: the violation is caused by replication lag, not a partition', () => {
   const simulation = simulated(saved('half-done-write'));
   expect(outcomes(simulation)).toEqual([
     ['meera', 'ok', 600],
@@ -73,7 +73,7 @@ test('half-done write: the violation is caused by replication lag, not a partiti
   expect(simulation.measures().violations[0]!.cause.kind).toBe('lag');
 });
 
-test('unknown write: a timed-out write is invisible, then visible, then invisible again', () => {
+test('write of unknown outcome: a timed-out write is invisible, then visible, then invisible again', () => {
   const simulation = simulated(saved('unknown-write-surfaces'));
   expect(outcomes(simulation)).toEqual([
     ['meera', 'unknown', undefined],

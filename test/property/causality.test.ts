@@ -16,7 +16,7 @@ const vector: fc.Arbitrary<VersionVector> = fc.array(fc.nat(3), { maxLength: 4 }
 const stamp: fc.Arbitrary<Stamp> = fc.tuple(fc.nat(3), fc.nat(3));
 const same = (a: VersionVector, b: VersionVector): boolean => compare(a, b) === 'equal';
 
-test('join is idempotent, commutative and associative, with the empty vector as identity', () => {
+test('version vector join is idempotent, commutative and associative, with the empty vector as identity', () => {
   forAll(vector, vector, vector, (a, b, c) => {
     expect(same(joinVectors(a, a), a)).toBe(true);
     expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
@@ -25,7 +25,7 @@ test('join is idempotent, commutative and associative, with the empty vector as 
   });
 });
 
-test('join is the least vector that dominates both', () => {
+test('the join of two version vectors is the least vector that dominates both', () => {
   forAll(vector, vector, vector, (a, b, upper) => {
     const joined = joinVectors(a, b);
     expect(dominates(joined, a) && dominates(joined, b)).toBe(true);
@@ -33,7 +33,7 @@ test('join is the least vector that dominates both', () => {
   });
 });
 
-test('dominates is a partial order', () => {
+test('`dominates` is a partial order on version vectors', () => {
   forAll(vector, vector, vector, (a, b, c) => {
     expect(dominates(a, a)).toBe(true);
     if (dominates(a, b) && dominates(b, c)) expect(dominates(a, c)).toBe(true);
@@ -41,7 +41,7 @@ test('dominates is a partial order', () => {
   });
 });
 
-test('swapping the arguments of compare mirrors its result', () => {
+test('swapping the two version vectors passed to `compare` mirrors its result', () => {
   const mirrored = { equal: 'equal', before: 'after', after: 'before', concurrent: 'concurrent' };
   forAll(vector, vector, (a, b) => {
     expect(compare(b, a)).toBe(mirrored[compare(a, b)]);

@@ -20,7 +20,7 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   return { scenario: 'mumbai-island-cut', mode, ...more };
 }
 
-test('at most 60 columns, each a power of two seconds wide, cover all elapsed time', () => {
+test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', () => {
   forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
     const columns = columnsOf(now);
     const { step, begun, drawn } = columns;

@@ -24,8 +24,8 @@ test.each([
   });
 });
 
-// A violation's witness is complete only while the checker still retains the whole chain of updates, so use few
-// operations or no updates.
+// The checker discards old updates, which can leave a violation's witness incomplete. So use very short histories, or
+// ones without updates.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
@@ -157,15 +157,15 @@ test('rejects a read of a long-overwritten version after its evidence is discard
   // Consecutive ids, as a run assigns them to one client.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // Checking restarts after a violation, with an unknown initial value. Version 8 was discarded before that, so it
-  // may be that value.
+  // After a violation the checker restarts from an unknown value, so it accepts a read of one old version (8), but not
+  // then of another (9).
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
 });
 
 test.each([5, 200, 500])(
-  'a read of a value overwritten %i versions ago is stale, not thin-air',
+  'a read of a value overwritten %i versions ago is reported as stale, not as never written',
   (ago) => {
     const told = new CheckerDriver();
     for (let id = 1; id <= 1000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();

@@ -65,7 +65,7 @@ class SessionDriver {
   }
 }
 
-test('a guarantee goes from unknown to ok after one checkable read', () => {
+test('a session guarantee’s verdict goes from unknown to ok after one checkable read', () => {
   const driver = new SessionDriver();
   const version = driver.write(0, 'x');
   expect(driver.checker.status(0)['read-your-writes'].verdict).toBe('unknown');
@@ -104,7 +104,8 @@ describe('session guarantee violations', () => {
     const blame = driver.read(1, 'wallet', INITIAL);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
-      // The writer had read only the wallet's initial version, so writes-follow-reads is not violated too.
+      // Only monotonic writes is violated. Writes-follow-reads holds, because the writer had read only initial
+      // versions.
     ]);
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });

@@ -98,7 +98,7 @@ describe('background clients', () => {
     weights.forEach((weight, rank) => {
       const share = simulation.history.filter(({ op }) => op.key === `family-${rank + 1}`).length;
       const expected = (total * weight) / sum;
-      // Five standard deviations of a count.
+      // Allow five standard deviations; a count's standard deviation is about its square root.
       expect(Math.abs(share - expected)).toBeLessThan(5 * Math.sqrt(expected));
     });
   });

@@ -48,8 +48,8 @@ describe('bank invariant', () => {
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // When choosing the worst violation, a missing account counts as a deviation of 0, and the first of equal
-    // deviations wins.
+    // The worst violation is the read whose total is furthest off, the first on a tie. A missing account alone does not
+    // rank a read as worse.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -85,7 +85,8 @@ describe('bank invariant', () => {
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // Even 40 transfers have too many half-applied combinations to search, so none is blamed.
+    // With only 40 transfers there are already too many combinations to search for the half-applied ones, so `blame` is
+    // empty.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });

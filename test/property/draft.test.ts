@@ -160,8 +160,8 @@ test('a rename keeps the draft valid and is reversible', () => {
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // A flow's table cannot do without a key that it calls by name, so the editor reports that.
-      // In 'migration', the flow passes each of its own keys on to this service.
+      // Removing a key must be reported as a problem if a transaction definition refers to it. The one in 'migration'
+      // refers to all keys implicitly.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
@@ -228,8 +228,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // Without an edit, a cut's declared groups stay unchanged, even if they differ from the sides that it really
-  // creates.
+  // If a scenario is not edited, `syncCutSides` must not change the sides that its cuts declare, even inaccurate ones.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 
@@ -301,7 +300,7 @@ test('removing one of two services moves its clients to the other', () => {
   expect(withoutService(RICH, 'main')).toBe(RICH);
 });
 
-test('the selectable places have unique ids', () => {
+test('the places selectable in the scenario editor have unique ids', () => {
   const ids = knownPlaces().map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(ids).toContain('worli');
@@ -310,7 +309,7 @@ test('the selectable places have unique ids', () => {
 
 test('renaming a site also renames the hosts, links and region named after it', () => {
   const site = { what: 'site', id: 'delhi' } as const;
-  // Rename once per keystroke.
+  // Rename once per keystroke, as the editor does while the user types.
   const draft = ['p', 'pu', 'pun', 'pune'].reduce(
     ({ now, id }, to) => ({ now: withName(now, { ...site, id }, to), id: to }),
     { now: citiesDraft(), id: 'delhi' },

@@ -153,7 +153,7 @@ it('a setting intervention’s path parses back, and a loss rate keeps six decim
   });
 });
 
-it('the draggable storm affects exactly the cables within its radius', () => {
+it('the draggable storm (an area of packet loss) affects exactly the links within its radius', () => {
   const signs = HOSTS.map((host) => ({ host, name: host, shortName: host, value: '600' }));
   const layout = layOut(MUMBAI, { width: 704, height: 659 }, signs, 'wide');
   const at = fc.record({

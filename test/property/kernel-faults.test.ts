@@ -50,7 +50,8 @@ test('a block drops messages on arrival, in one direction only, until it is lift
     ...two([10, 50, 300], [pair('block', 120), pair('unblock', 200)]),
     acts: [sender(1, 10, 50, 300), sender(0, 50)],
   });
-  // m10 arrives before the block and m50 during it; the reverse direction is not blocked.
+  // The message sent at 10 µs arrives before the block, the one at 50 µs during it. The reverse direction is not
+  // blocked.
   expect(lines).toEqual([
     '110 1 gets m10 from 0',
     '110 1 steps deliver',
@@ -164,7 +165,7 @@ test('a paused host’s disk keeps syncing, but the waiting messages are sent on
   expect(watcher.lines).toContain('500 1 gets written from 0');
 });
 
-test('clock skew affects `now` but never `steady`', () => {
+test('clock skew affects the wall clock (`now`) but never the monotonic clock (`steady`)', () => {
   const seen: [number, number | undefined][] = [];
   const clock: ReplicaScript = (_state, input) => void seen.push([input.now, input.steady]);
   const stage = two([10, 300], [{ kind: 'skew', at: 200, host: 1, offset: -5000 }]);
@@ -187,7 +188,8 @@ test('a slow disk delays only the syncs that start while it is slow', () => {
     ...two([], [set(100, 'disk', 450, 0), set(800, 'disk', 0, 0)]),
     acts: [writer, idle],
   });
-  // r500 syncs from 500 to 950; r900 waits for that sync, then is durable immediately.
+  // The disk is slow from 100 to 800 µs, so the sync begun at 500 ends at 950. The record written at 900 waits for it,
+  // then syncs instantly.
   expect(lines.filter((line) => line.includes('gets'))).toEqual([
     '110 1 gets r10 from 0',
     '1050 1 gets r500 from 0',
@@ -227,7 +229,7 @@ test('an in-flight message keeps its route and is delayed by a later link that h
   ]);
 });
 
-test('a storm makes a link slow and intermittently down until it expires', () => {
+test('a storm fault makes a link slow and intermittently down until it expires', () => {
   const instants = Array.from({ length: 400 }, (_, i) => 1000 + i * 5000);
   const stormy = two(instants, [storm(1_000_000, 1_000_000)]);
   const { kernel, watcher } = runKernel(900_000, stormy);
@@ -244,8 +246,7 @@ test('a storm makes a link slow and intermittently down until it expires', () =>
     const window = Math.floor(sentAt / FLAP_WINDOW);
     if (isStormy) died.set(window, [...(died.get(window) ?? []), death ? 'died' : 'lived']);
   }
-  // 5 time windows of 40 messages each. In a window when the link is down all are dropped; in any other, about 5
-  // %.
+  // The storm makes the link flap. Each time window loses either all of its 40 messages (link down) or about 5 %.
   const shares = [...died.values()].map(
     (fates) => fates.filter((fate) => fate === 'died').length / fates.length,
   );

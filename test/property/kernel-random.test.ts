@@ -82,7 +82,7 @@ test('a random draw depends on every part of its key and not on earlier draws', 
   });
   others.push(draws.uniform(purpose('q'), ...key));
   others.push(new KeyedRandom(8).uniform(purpose('p'), ...key));
-  // Bits above the low 32 must matter too.
+  // Bits of a key above the low 32 must also affect the draw.
   others.push(draws.uniform(purpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
   others.push(new KeyedRandom(7 + 2 ** 32).uniform(purpose('p'), ...key));
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);
@@ -101,7 +101,7 @@ test('draws for adjacent keys are uniform and independent', () => {
   }
   const mean = count / 256;
   const chiSquare = cells.reduce((sum, cell) => sum + (cell - mean) ** 2 / mean, 0);
-  // 255 degrees of freedom: mean 255, deviation 22.6.
+  // Chi-square with 255 degrees of freedom has mean 255 and standard deviation 22.6.
   expect(chiSquare).toBeGreaterThan(255 - 5 * 22.6);
   expect(chiSquare).toBeLessThan(255 + 5 * 22.6);
 });

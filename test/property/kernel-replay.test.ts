@@ -117,7 +117,7 @@ function logsOf(kernel: Kernel): unknown[] {
   ];
 }
 
-test('the trace hash does not depend on how the run is sliced', () => {
+test('the trace hash does not depend on the time steps in which the run is simulated', () => {
   forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
     const sliced = startKernel(setupOf(seed, interventions)).kernel;
     const hashes = stops

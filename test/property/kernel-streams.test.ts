@@ -42,7 +42,7 @@ test('later messages wait behind a lost one and trigger a fast retransmit', () =
   expect(lost.slice(1)).toEqual([
     // The reverse direction is a separate connection.
     '6000 0 gets m5000 from 1',
-    // m5000 arrived at 6000, so the sender learned of the gap at 7000.
+    // The sender detects the loss at 7000 µs, one round trip after its next message, and retransmits at once.
     '8000 1 gets m1000 from 0',
     '8000 1 gets m5000 from 0',
     '8000 1 gets m5500 from 0',
@@ -98,7 +98,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   const interventions = [...lossy(2000), crash(3000, 0), restart(4000, 0)];
   const seen = eventLines({ acts, interventions }, 900_000);
   expect(seen).toContain('3000 m1000 dies of loss on -1 at -1');
-  // This m1000 is a new message, sent after the restart.
+  // This `m1000` is a new message sent after the restart, not a retransmission.
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 

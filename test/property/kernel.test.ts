@@ -33,7 +33,7 @@ test('replicas start in order at time 0 and see their host’s clock offset', ()
   expect(clocks).toEqual([0, -70, 1, -70]);
 });
 
-test('sends after a persist wait for the sync; timers and inputs do not', () => {
+test('messages sent after a journal write wait for the disk sync; timers and inputs do not', () => {
   const first = at({
     100: (_state, _input, out) => {
       out.send(1, record('before'));
@@ -70,7 +70,7 @@ test('sends after a persist wait for the sync; timers and inputs do not', () => 
   ]);
 });
 
-test('a client reply waits for the sync, like a message', () => {
+test('a reply to a client waits for the disk sync, like any other message', () => {
   const act: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.persist(record('r'));
@@ -85,7 +85,7 @@ test('a client reply waits for the sync, like a message', () => {
   expect(clients.lines.at(-1)).toBe('620 0 hears ok  to 5');
 });
 
-test('one sync covers all records appended before it started', () => {
+test('one disk sync covers all journal records appended before it started', () => {
   const write =
     (name: string): ReplicaScript =>
     (_state, _input, out) => {
@@ -97,7 +97,7 @@ test('one sync covers all records appended before it started', () => {
   expect(sends).toEqual(['600 0 sends a to 1', '1100 0 sends b to 1', '1100 0 sends c to 1']);
 });
 
-test('a persist without wait does not delay sends, and a crash before its sync loses it', () => {
+test('a journal write with `wait` off does not delay sends, and is lost in a crash before its sync', () => {
   const act = at({
     100: (_state, _input, out) => {
       out.persist(record('r'), false);
@@ -132,8 +132,8 @@ test('a crash loses unsynced journal records and the sends that were waiting for
         o.persist(record('b'));
         o.send(1, record('never'));
       },
-      // This record reuses the lost record's journal position; syncing it must not release the send that the crash
-      // dropped.
+      // After the restart, this record takes the journal position of the one lost in the crash. Its sync must not
+      // release the pre-crash message.
       4000: (_s, _i, o) => {
         o.persist(record('c'));
         o.send(1, record('again'));

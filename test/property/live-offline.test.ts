@@ -41,7 +41,7 @@ const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
   },
 );
 const runs = fc.record({
-  // Short runs may end before any violation.
+  // Run for at least a second, because shorter runs may end before any violation.
   until: fc.integer({ min: SECOND, max: 4 * SECOND }),
   seed: fc.nat(1_000_000),
   faults: fc.array(fault, { minLength: 1, maxLength: 3 }),

@@ -88,7 +88,7 @@ test('metrics match a recount of the history under random faults', () => {
     if (shape.mode === 'cp') {
       expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
     }
-    // This scenario has no clock skew.
+    // This scenario has no clock skew, so no violation may be attributed to it.
     expect(measures.violations.filter(({ cause }) => cause.kind === 'skew')).toEqual([]);
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
@@ -165,7 +165,8 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A lost payment stays listed as lost even if its client pays again from the version that replaced it.
+        // An acknowledged payment that is not an ancestor of the final version must be listed as lost; one that the
+        // final balance includes must not be.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

@@ -54,13 +54,13 @@ test('a Merkle exchange finds exactly the leaves that differ', () => {
   });
 });
 
-test('§4.7 replicas that agree exchange one hash', () => {
+test('Dynamo §4.7: replicas that agree exchange only the Merkle root hash', () => {
   forAll(entries, (same) => {
     expect(exchange(same, [...same].reverse())).toEqual({ leaves: [], sent: 1 });
   });
 });
 
-test('§4.7 one key that differs is found without walking the other branches', () => {
+test('Dynamo §4.7: a single differing key is found without walking the Merkle tree’s other branches', () => {
   const many = Array.from({ length: 100 }, (_, index) => ({
     key: `wallet-${index}`,
     id: 1,

@@ -66,7 +66,7 @@ test('on random histories, satisfying a model implies satisfying all weaker ones
     for (const { verdict, proof } of Object.values(rungs)) {
       expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
     }
-    // The report infers weaker models from stronger ones, so recheck each independently.
+    // The report derives weaker models' verdicts from stronger ones, so verify each by checking that model directly.
     const models = new WeakModels(transactionsOfRecords(records));
     for (const model of WEAK_MODELS) {
       expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
@@ -79,7 +79,7 @@ test('on random histories, satisfying a model implies satisfying all weaker ones
       }
     }
   });
-  // Expect only some pairs of models to be told apart: the rarest takes about 10,000 histories.
-  // test/pinned/ladder.ts has an example of each.
+  // `apart` holds the pairs of models for which some history violated only the stronger. Some pairs are too rare to
+  // expect here (see test/pinned/ladder.ts).
   expect(apart.size).toBeGreaterThan(10);
 });

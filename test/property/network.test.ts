@@ -79,7 +79,7 @@ test('a tie between equally short routes is broken by the lower link index', () 
 });
 
 test('cutting a link drops its in-flight messages at their current position', () => {
-  // The message is on link 0 from 100 to 1100.
+  // The message is on link 0 from 100 µs to 1100 µs.
   expect(fates(line([100], [cut(600, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
   expect(fates(line([100], [cut(101, 0)]))).toEqual({ m100: '101 cut on 0 at 1' });
   expect(fates(line([100], [cut(1099, 0)]))).toEqual({ m100: '1099 cut on 0 at 999' });
@@ -88,7 +88,7 @@ test('cutting a link drops its in-flight messages at their current position', ()
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
 
-test('a drop position is measured from the link’s end a, in either direction', () => {
+test('a message’s drop position is measured from the link’s endpoint `a`, whichever way it travels', () => {
   const back: KernelSetup = { ...line([], [cut(300, 0)]), acts: [idle, sender(0, 100), idle] };
   expect(fates(back)).toEqual({ m100: '300 cut on 0 at 800' });
 });
@@ -156,9 +156,9 @@ test('an in-flight message is rerouted at its next site when routing changes', (
   expect(fates(detour([100], [cut(50_000, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
   // The message enters link 1 just before routing changes, and is dropped at the cut.
   expect(fates(detour([100], [cut(100_101, 1)]))).toEqual({ m100: '300600 cut on 1 at 500' });
-  // It arrives exactly when routing changes, and takes the detour.
+  // The message reaches B exactly when routing changes, and takes the detour.
   expect(fates(detour([100], [cut(100_100, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
-  // It has already been delivered when the link is cut.
+  // The message has already been delivered when the link is cut.
   expect(fates(detour([100], [cut(301_500, 1)]))).toEqual({ m100: '301100 delivered over 0 1' });
 });
 
@@ -166,13 +166,13 @@ test('with no route left, a message follows the original route and is dropped at
   expect(fates(line([1_000_000], [cut(50, 1)]))).toEqual({ m1000000: '1001500 cut on 1 at 500' });
   const both = line([1_000_000], [cut(50, 1), cut(60, 0)]);
   expect(fates(both)).toEqual({ m1000000: '1000500 cut on 0 at 500' });
-  // The same applies when rerouting finds no route.
+  // A message in flight also keeps its route and is dropped at the cut if rerouting finds no path.
   expect(fates(detour([100], [cut(50_000, 1), cut(50_000, 2)]))).toEqual({
     m100: '300600 cut on 1 at 500',
   });
 });
 
-test('a site forwards while its host is down', () => {
+test('a site still forwards network traffic while its host is down', () => {
   expect(fates(line([100], [crash(50, 1)]))).toEqual({ m100: '2100 delivered over 0 1' });
   expect(fates(line([100], [crash(50, 2)]))).toEqual({ m100: '2100 down on -1 at -1' });
 });
@@ -196,7 +196,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
-  // Binomial: 2000 * 0.2 within five standard deviations of 18; then 0.2 of the survivors.
+  // Link 0 should drop 2000 * 0.2 messages, within five standard deviations of 18; link 1 drops 0.2 of the rest.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
   const mean = first.reduce((sum, { death }) => sum + death!.where, 0) / first.length;

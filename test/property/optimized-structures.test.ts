@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'session checks use the timestamps known at the time of the read: a write stamped %s it gives %s',
+  'session checks use only timestamps known at the time of a read: a write timestamped %s the read gives %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();

@@ -116,19 +116,22 @@ test.each([
   ['"place.mumbia": "Bombay"', 'unused-text', 'place.mumbia'],
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
-])('the text %s is a warning with its line', (entry, kind, name) => {
+])('the case study text entry %s triggers a warning with its line number', (entry, kind, name) => {
   const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
   const line = file.split('\n').indexOf(`${entry},`) + 1;
   expect(openText(file)).toMatchObject({ doubt: { parameters: { kind, name, line, others: 0 } } });
 });
 
-test.each(BUILT_IN_SYSTEMS)('every sentence of $scenario.name is used', async (record) => {
-  const text = { en: await loadText(record.scenario.name, 'en') };
-  const opened = openText(systemText({ ...record, text }));
-  expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
-});
+test.each(BUILT_IN_SYSTEMS)(
+  'the case study $scenario.name has no unused text entry',
+  async (record) => {
+    const text = { en: await loadText(record.scenario.name, 'en') };
+    const opened = openText(systemText({ ...record, text }));
+    expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
+  },
+);
 
-test('a grid cell with a timeline of its own still knows its base, also in a link', () => {
+test('a run of a scenario variant with its own timeline can be reverted to the base scenario, even after sharing by link', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

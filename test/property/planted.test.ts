@@ -30,13 +30,14 @@ test('accepts a correct bank history and detects an injected wrong total', () =>
   forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
-    // No read came early enough to infer the initial balances.
+    // The history is rejected only when no read came early enough to infer the initial balances.
     if (found.kind === 'broken') {
       expect(found.problem.kind).toBe('no-beginning');
       return;
     }
     expect(verdictsOf(found)).toEqual(['ok']);
-    // Without an earlier read, the injected one would define the initial balances.
+    // The checker infers the initial balances from the first read, so a wrong read is detectable only after a correct
+    // one.
     if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
     seen++;
     const balances = init as Readonly<Record<string, number>>;

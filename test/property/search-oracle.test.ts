@@ -29,8 +29,8 @@ const shapes = fc.record({
 });
 
 /**
- * Regression input: a register history with two violations, the first of which follows only from an implied
- * ordering of operations.
+ * Regression input: a register history with two violations, the earlier of which is detectable only through an indirect
+ * ordering.
  */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
@@ -83,7 +83,9 @@ test('the random histories included both linearizable and violating ones', () =>
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/** Builds a history of only these operations. A mutex becomes a CAS register, so that it can be written. */
+/**
+ * Builds a history of only these operations. A mutex is translated to a CAS register, which also supports plain writes.
+ */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -113,7 +115,8 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // Also removes operations that may have read from `member`, which would lack a source.
+        // The witness must be minimal: without any one member, and the operations that may have read from it, the rest
+        // is linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);

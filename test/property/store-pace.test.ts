@@ -37,7 +37,7 @@ function play(
   return { pace, playhead };
 }
 
-test('Mumbai’s slow-motion factor is 1/25, so a median network hop takes half a second', () => {
+test('the Mumbai scenario’s slow-motion factor is 1/25, so a median network hop takes half a second on screen', () => {
   expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
@@ -64,13 +64,13 @@ test('the first simulated second after a network change plays at quarter speed',
   expect(later.pace.speed).toMatchObject({ factor: 1, because: 'calm' });
 });
 
-test('speeding up ramps over 300 ms', () => {
+test('playback speed increases gradually, over 300 ms', () => {
   const slow: Pace = { ...STANDING, factor: 1 / 25 };
   expect(play(slow, 16, () => ({})).pace.factor).toBeLessThan(0.1);
   expect(play(slow, 320, () => ({})).pace.factor).toBe(1);
 });
 
-test('the next known event is reached within 2.5 s of screen time', () => {
+test('playback reaches the next known event within 2.5 s of wall-clock time', () => {
   forAll(
     fc.integer({ min: 1000, max: 5_000_000 }),
     fc.boolean(),

@@ -128,7 +128,7 @@ describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) 
       },
     );
 
-    test('a link between a city’s racks can still be cut by itself', () => {
+    test('a link between a city’s racks can still be cut on its own', () => {
       const marks = [{ fibre: 'delhi-1-link', where: 500 }];
       expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
     });

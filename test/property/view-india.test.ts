@@ -94,7 +94,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, heigh
     if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
   });
 
-  test('the midpoint of every cable is far enough from other cables to tap', () => {
+  test('the midpoint of every link is far enough from other links to tap', () => {
     for (const cable of layout.cables) {
       const middle = pointOnCable(cable, 500);
       for (const other of layout.cables) {
@@ -127,7 +127,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, heigh
   });
 });
 
-test('the India map has one cable per scenario link and is connected', () => {
+test('the India map draws exactly the scenario’s links, and they connect all sites', () => {
   const parts = connectedComponents(Object.keys(atlas.hosts), atlas.cables, new Set());
   expect(parts).toHaveLength(1);
   expect(atlas.cables.map(({ fibre }) => fibre)).toEqual(INDIA_FIBRES.map(({ id }) => id));
@@ -140,7 +140,7 @@ test('India’s outline contains the expected cities, and the map has islands an
       { x: lon, y: lat },
       mainland!.points.map(([x, y]) => ({ x, y })),
     );
-  // Includes places that other maps omit: Srinagar, Gilgit, Leh, Aksai Chin, Itanagar, Tawang.
+  // The outline must include places that some maps omit: Srinagar, Gilgit, Leh, Aksai Chin, Itanagar, Tawang.
   for (const [lon, lat] of [
     [74.8, 34.1],
     [74.3, 35.9],

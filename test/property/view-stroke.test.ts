@@ -79,7 +79,7 @@ describe.each(SIZES)('on a map of %i x %i', (width, height) => {
     },
   );
 
-  test('a loop drawn around a node cuts exactly that node’s cables', () => {
+  test('a loop drawn around a node cuts exactly that node’s links', () => {
     for (const [host, node] of Object.entries(layout.nodes)) {
       const ring = Array.from({ length: 40 }, (_, i) => ({
         x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
@@ -94,7 +94,7 @@ describe.each(SIZES)('on a map of %i x %i', (width, height) => {
   });
 });
 
-test('positions along a cable are evenly spaced by length', () => {
+test('positions along a link’s curve are evenly spaced by arc length', () => {
   forAll(anyCable, fc.nat(999), ([, cable], where) => {
     const here = pointOnCable(cable, where);
     const next = pointOnCable(cable, where + 1);
@@ -114,7 +114,7 @@ test('positions along a cable are evenly spaced by length', () => {
   });
 });
 
-test('a drag cuts a cable only if it crosses it an odd number of times', () => {
+test('a drag cuts a link only if it crosses the link an odd number of times', () => {
   forAll(
     anyCable,
     fc.integer({ min: 200, max: 800 }),
@@ -133,14 +133,14 @@ test('a drag cuts a cable only if it crosses it an odd number of times', () => {
   );
 });
 
-test('a drag that ends within the pointer’s snap tolerance of a cable cuts it', () => {
+test('a drag that ends within the pointer’s snap tolerance of a link cuts it', () => {
   forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
     const { x, y, angle } = pointOnCable(cable, where);
     const away = (far: number): Point => ({
       x: x + far * Math.sin(angle),
       y: y - far * Math.cos(angle),
     });
-    // Measure the actual distance: a curved cable may be closer elsewhere.
+    // Measure the actual distance: a curved link may be closer at another point.
     const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
     const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
       strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
@@ -152,7 +152,7 @@ test('a drag that ends within the pointer’s snap tolerance of a cable cuts it'
   });
 });
 
-test('a drawn loop cuts exactly the cables between its inside and its outside', () => {
+test('a drawn loop cuts exactly the links between its inside and its outside', () => {
   const star = fc.record({
     x: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     y: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
@@ -199,7 +199,7 @@ test('segment intersection agrees with exact integer arithmetic', () => {
   });
 });
 
-test('connected components match the transitive closure of the uncut cables', () => {
+test('connected components match the transitive closure of the uncut links', () => {
   const names = ['p', 'q', 'r', 's', 't', 'u'];
   const edge = fc.tuple(fc.constantFrom(...names), fc.constantFrom(...names));
   const someEdges = fc.array(edge, { maxLength: 9 });

@@ -119,7 +119,7 @@ describe('the zoomed layout', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('scales nodes and cables, while value labels and client pins keep their size and offset', () => {
+  test('scales nodes and links, while value labels and client markers keep their size and offset', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -178,7 +178,7 @@ describe('the zoomed layout', () => {
 describe('a drag that cuts cables', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
-  test('crosses the same cables at the same positions at any zoom', () => {
+  test('crosses the same links at the same positions at any zoom', () => {
     forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -212,7 +212,7 @@ describe('a drag that cuts cables', () => {
       })),
     );
 
-  test('cuts the same cables at any zoom, unless an end snaps to a cable', () => {
+  test('cuts the same links at any zoom, unless an end of the drag snaps to a link', () => {
     forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -371,7 +371,7 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('anchors a focused cable’s action on the visible part of the cable', () => {
+  test('anchors a focused link’s action button on the visible part of the link', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

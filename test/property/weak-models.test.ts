@@ -49,7 +49,7 @@ function transactionsFrom(drawn: readonly Draw[], single: boolean): WeakModelTra
     certain,
     plan: accesses.flatMap(({ f, key, pick }) => {
       const name = key === 0 ? 'x' : 'y';
-      // 0: a read, 1: a write, 2: an update, which reads and writes.
+      // Transaction kinds: 0 is a read, 1 a write, and 2 an update, which reads and writes.
       const kinds =
         f === 2 ? (['read', 'write'] as const) : ([f === 0 ? 'read' : 'write'] as const);
       return kinds.map((kind) => {
@@ -98,9 +98,8 @@ describe.each([
 
 describe('a sequential consistency violation with no single cycle', () => {
   /**
-   * x is written as 1 and as 2. If 1 comes first, the reader of 1 precedes the write of 2, and so do both writes
-   * of y; yet two later reads return different values of y, a contradiction. If 2 comes first, the same happens
-   * with z.
+   * Sessions with no valid order if x is written as `x` before `3 - x`: both writes of `key` would then precede two
+   * reads that disagree on it. The test rules out both orders of x's writes.
    */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,

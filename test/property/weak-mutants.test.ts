@@ -88,9 +88,12 @@ const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
   models.map((model) => [name, model, mutant] as const),
 );
 
-test.each(cases)('the oracle exposes a checker that %s, for %s', (_, model, mutant) => {
-  const caught = histories.find(
-    (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),
-  );
-  expect(caught).toBeDefined();
-});
+test.each(cases)(
+  'the brute-force oracle exposes a faulty checker that %s, for the model %s',
+  (_, model, mutant) => {
+    const caught = histories.find(
+      (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),
+    );
+    expect(caught).toBeDefined();
+  },
+);

@@ -97,8 +97,7 @@ function explained(
         there,
         (a, b) => so(a, b) || wr(a, b),
         (reader, earlier) => {
-          // True if the reader must see transaction `seen`. No such writer of the key may be ordered after the
-          // writer that the reader read from.
+          // True if the model requires the transaction `seen` to be visible to the reader's `nth` read.
           const mustSee = (seen: number, nth: number): boolean => {
             if (model === 'causal-convergence') return co(seen, reader);
             if (model === 'read-atomic') return so(seen, reader) || wr(seen, reader);

@@ -270,7 +270,7 @@ test('a busy client drops a new request, which still consumes an operation id', 
   ]);
 });
 
-test('a client has at most one open operation, under any requests and replies', () => {
+test('a client has at most one operation in flight, under any requests and replies', () => {
   const outcomes = ['ok', 'declined', 'failed', 'unknown'] as const;
   const answers = fc.array(fc.record({ after: fc.nat(600_000), outcome: fc.nat(4) }), {
     minLength: 1,

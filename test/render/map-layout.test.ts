@@ -67,7 +67,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, name
   const inside = (r: Rect): boolean =>
     r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
 
-  test('value labels are in the viewport and overlap no other label, node or cable', () => {
+  test('value labels are in the viewport and overlap no other label, node or link', () => {
     expect(layout.signs).toHaveLength(5);
     for (const sign of layout.signs) {
       expect(inside(sign.rect)).toBe(true);
@@ -85,7 +85,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, name
     }
   });
 
-  test('client pins are in the viewport and overlap neither value labels nor each other', () => {
+  test('client markers are in the viewport and overlap neither value labels nor each other', () => {
     const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
     expect(pins).toHaveLength(2);
     for (const pin of pins) {
@@ -198,7 +198,7 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, name
 const covers = (rings: readonly (readonly Point[])[], p: Point): boolean =>
   rings.filter((ring) => insidePolygon(p, ring)).length % 2 === 1;
 
-test('nothing is shaded without a partition', () => {
+test('the map has no side shading when there is no partition', () => {
   const texts = Object.keys(MUMBAI.hosts).map((host) => ({
     host,
     name: host,
@@ -275,7 +275,8 @@ test.each([
             .flatMap((sign) => [layout.nodes[sign.host]!, centreOf(sign.rect)])
             .map((point) => distanceToRect(point, rect)),
         );
-      // Allow half a layout unit, which is the spacing of the candidate positions between two value labels.
+      // A partition side's label must be nearer to its own side than to the other, give or take the spacing of its
+      // candidate positions.
       const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unit : 0);
       expect([chip.group, onItsSide]).toEqual([chip.group, true]);
     }

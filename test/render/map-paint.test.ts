@@ -131,7 +131,7 @@ test('a dropped message is painted only as a cross', () => {
   expect(named(calls, 'globalAlpha=')).toContainEqual(['globalAlpha=', 0.5]);
 });
 
-test('with reduced motion, a message also gets an arrow along its cable', () => {
+test('with reduced motion, a message also gets an arrow along its link', () => {
   const lines = (still: boolean): number => {
     const { ctx, calls } = recorder();
     paintMessages(ctx, layout, routes, { dots: [dot({})], deaths: [] }, palette, still);
@@ -186,7 +186,7 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
   expect(opacity(9200, [dead])).toBe(0);
 });
 
-test('each cable shows a cross only for its most recently dropped message', () => {
+test('each link shows a cross only for its most recently dropped message', () => {
   const drops: DroppedMessageMarks = new Map();
   crossesAt(drops, [dot({ id: 1, died: true, shape: 'vote' })], 0);
   const crosses = crossesAt(
@@ -197,7 +197,7 @@ test('each cable shows a cross only for its most recently dropped message', () =
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);
 });
 
-test('the trail drawn while cutting follows the pointer’s path', () => {
+test('the trail drawn during a link-cutting drag follows the pointer’s path', () => {
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();

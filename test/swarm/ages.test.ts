@@ -31,7 +31,7 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`${SEEDS} random runs in which reads report their age violate no property`, () => {
+test(`${SEEDS} random runs in which reads report their staleness violate no property`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });

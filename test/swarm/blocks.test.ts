@@ -1,4 +1,4 @@
-/** Random runs of Tendermint and of the longest chain, and the checks of their guarantees. */
+/** Checks the guarantees of Tendermint and longest-chain (Nakamoto) consensus in random runs. */
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   DEFAULT_PROFILE,
@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('random BFT runs are valid, have up to f Byzantine replicas that equivocate, and need further rounds', () => {
+test('random BFT runs are valid, include up to f equivocating replicas, and sometimes need more than one round', () => {
   const [kinds, sizes] = [new Set<string>(), new Set<string>()];
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));
@@ -52,7 +52,7 @@ test('random BFT runs are valid, have up to f Byzantine replicas that equivocate
   expect([...kinds]).toEqual(expect.arrayContaining(['block-equivocated', 'block-next-round']));
 });
 
-test('one Byzantine replica more than f makes correct replicas decide different blocks', () => {
+test('with f + 1 Byzantine replicas, correct replicas decide different blocks', () => {
   const tooMany = profileOf('bft', {
     places: 4,
     tendermint: { byzantine: ['place-1', 'place-4'], equivocation: 'split' },
@@ -68,7 +68,7 @@ test('one Byzantine replica more than f makes correct replicas decide different 
 const isFound = (mode: Mode, property: string, more = {}): boolean =>
   seeds(40).some((seed) => trySeed(seed, profileOf(mode, more), property));
 
-test('a replica that forgets its votes in a crash is caught voting twice', () => {
+test('detects double voting by a replica that forgets its votes in a crash', () => {
   const boot = tendermintProtocol.boot.bind(null);
   vi.spyOn(tendermintProtocol, 'boot').mockImplementation((self, config, journal) =>
     boot(
@@ -90,7 +90,7 @@ test('most BFT runs draw random equivocation, and some the fixed one', () => {
   expect(drawn).toContain('split');
 });
 
-/** Runs `after` on a miner's state at the end of each of its steps. */
+/** Injects a bug by running `after` on a miner's state at the end of each of its steps. */
 function plantInMiner(after: (state: Parameters<typeof nakamotoProtocol.step>[0]) => void): void {
   const step = nakamotoProtocol.step.bind(null);
   vi.spyOn(nakamotoProtocol, 'step').mockImplementation((state, ...rest) => {
@@ -99,14 +99,14 @@ function plantInMiner(after: (state: Parameters<typeof nakamotoProtocol.step>[0]
   });
 }
 
-test('a miner that puts a payment into its chain twice is caught', () => {
+test('detects a miner that includes a payment in its chain twice', () => {
   plantInMiner(({ chain, mempool }) => {
     for (const request of chain.at(-1)!.block.requests) mempool.set(request.id, request);
   });
   expect(isFound('longest-chain', 'spent-once-in-a-chain')).toBe(true);
 });
 
-test('a miner that goes back to a shorter chain is caught', () => {
+test('detects a miner that switches to a shorter chain', () => {
   let steps = 0;
   plantInMiner(({ chain }) => void (++steps === 500 && chain.splice(-2)));
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);
@@ -129,7 +129,7 @@ test('a chain whose payments exceed the balance counts as overspent', () => {
 });
 
 test.each(['bft', 'longest-chain'] as const)(
-  'in mode %s a clone runs on like its original, and leaves it alone',
+  'in mode %s, a cloned simulation gives the same result as the original and does not affect it',
   (mode) => {
     const run = drawRun(3, profileOf(mode));
     const [whole, original] = [createSimulation(run), createSimulation(run)];

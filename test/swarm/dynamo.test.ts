@@ -1,6 +1,6 @@
 /**
- * Dynamo under random cuts, loss and crashes on the real kernel: replicas converge after healing, and sticky
- * clients never read backwards.
+ * Dynamo under random cuts, loss and crashes on the real kernel: replicas converge after healing, and sticky clients
+ * get monotonic reads.
  */
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';

@@ -6,7 +6,7 @@ import { runAdversary } from './raft-adversary.ts';
 
 const SEEDS = process.env['PROVE'] ? 1000 : 50;
 const ACTIONS = 2500;
-/** The rarest bug (an unpersisted vote) appears in about one schedule in a hundred. */
+/** Seeds to try per injected bug. The rarest (an unpersisted vote) appears in about one schedule in 100. */
 const MUTANT_SEEDS = 500;
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -31,8 +31,8 @@ test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} ad
   expect(seen.truncated).toBeGreaterThan(SEEDS);
 });
 
-// Bugs that test/paper/raft-mutants.test.ts covers with scripted schedules instead: Figure 8 needs 65 old entries,
-// leases need real clocks, and the membership bug needs two exactly timed partitions.
+// Bugs that this random adversary cannot trigger, because they need a long log, real clocks or exactly timed
+// partitions. test/paper/raft-mutants.test.ts scripts them.
 const SCRIPTED: readonly RaftBug[] = [
   'commit-old-term-by-counting',
   'lease-with-drifting-clock',

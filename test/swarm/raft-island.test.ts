@@ -12,10 +12,7 @@ import { simulated } from '../engine/runs.ts';
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
 const CUT_AT = 4000 * MS;
-/**
- * A leader cut off from its majority steps down by this time: one election timeout, plus 1 ms of slack because
- * heartbeat round ids are microsecond timestamps.
- */
+/** A leader cut off from its majority has stepped down by this time: one election timeout, plus 1 ms of slack. */
 const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
@@ -51,7 +48,7 @@ test.each(SEEDS)(
     const [leader = -1, ...others] = leaders(simulation);
     expect({ leader: leader >= 0, others }).toEqual({ leader: true, others: [] });
 
-    // The guided intro's step `agree`: a payment is visible to the other client.
+    // Checks the guided intro's step `agree`: a payment is visible to the other client.
     const first = simulation.clone();
     expect(pay(first, 'asha', 100)).toMatchObject({ outcome: 'ok', data: 500 });
     expect(check(first, 'ravi')).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
@@ -62,8 +59,8 @@ test.each(SEEDS)(
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // The guided intro's step `refused`: of four pre-vote probes, one is answered and three are dropped at the
-    // cut.
+    // Checks the guided intro's step `refused`: a payment in the south fails, as its replica reaches only 2 of the 5
+    // replicas.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

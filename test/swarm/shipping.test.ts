@@ -1,4 +1,7 @@
-/** Takeovers, transfers and local reads under random faults. Each check has its own count, and a planted bug. */
+/**
+ * Tests Raft takeovers, leadership transfers and local reads under random faults. Each check is independent of the
+ * engine's metrics, and is itself tested with an injected bug.
+ */
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../src/engine/datatypes/ledger/record.ts';
 import type { Input } from '../../src/engine/model.ts';
@@ -17,14 +20,14 @@ import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invaria
 
 const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
-/** Planted bugs and counter-runs must show within these. */
+/** Injected bugs and deliberately unsafe settings must cause a failure within these seeds. */
 const FEW = SEEDS.slice(0, 12);
 const TIMEOUT = PROVE ? 900_000 : 60_000;
 const MS = 1000;
 const S = 1000 * MS;
 const RAFT: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
 
-/** Changes the inputs of every replica, to plant a bug. */
+/** Rewrites the inputs of every replica, to inject a bug. */
 type Tamper = (input: Input<RaftTypes>) => Input<RaftTypes>;
 
 function plant({ replicas }: Simulation, tamper?: Tamper): void {
@@ -45,7 +48,7 @@ function withTimeline(run: SwarmRun, added: readonly object[]): SwarmRun {
   return { ...run, scenario: { ...run.scenario, timeline } };
 }
 
-/** A random run in which some hosts are learners, most of them with a pace. */
+/** Draws a random run in which some hosts are Raft learners, most of which receive the log only periodically. */
 function withLearners(seed: number, dice: Dice, profile: Partial<Profile>): SwarmRun {
   const run = drawRun(seed, { ...RAFT, ...profile });
   const { hosts, raft } = run.scenario.services['main']!;
@@ -65,7 +68,7 @@ describe('with takeovers', () => {
     const dice = new Dice(seed, 20);
     const run = withLearners(seed, dice, { transfers: dice.oneOf([0, 5 * S]) });
     const service = run.scenario.services['main']!;
-    // A ledger lists every payment that it has booked, so the final books name those that are missing.
+    // Use ledger keys: a ledger lists every applied payment, so its final state shows which are missing.
     service.keys = Object.fromEntries(
       Object.keys(service.initial).map((key) => [key, { kind: 'ledger' }]),
     );
@@ -80,7 +83,7 @@ describe('with takeovers', () => {
     return withTimeline(run, takeovers);
   }
 
-  /** Counted from the history and one replica's ledgers, without any measure. */
+  /** Returns the acknowledged payments missing from one replica's ledgers, without using the engine's metrics. */
   function missing({ history, replicas }: Simulation): number[] {
     const { protocol, state } = replicas[0]!;
     const booked = new Set(
@@ -97,7 +100,7 @@ describe('with takeovers', () => {
       .size === 1;
 
   test(
-    'the lost writes are the confirmed payments missing from the final books, and replicas converge',
+    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers, and replicas converge',
     () => {
       const totals = { lost: 0, runsWithLoss: 0, ofThoseBehindSnapshot: 0, splitBrains: 0 };
       for (const seed of SEEDS) {
@@ -136,7 +139,7 @@ describe('with takeovers', () => {
         : input;
 
   test(
-    'the count finds snapshots that forget which operations they contain',
+    'the lost-write check detects an injected bug in which snapshots omit their list of operations',
     () => {
       const forgets = inSnapshot((snapshot) => ({ ...snapshot, operations: [] }));
       const isWrong = (simulation: Simulation) =>
@@ -147,7 +150,7 @@ describe('with takeovers', () => {
   );
 
   test(
-    'the comparison finds an old primary that does not roll back',
+    'the convergence check detects an injected bug in which the old primary does not roll back',
     () => {
       const ignoresEpochs: Tamper = (input) =>
         input.message?.epoch ? { kind: 'returned', now: input.now } : input;
@@ -156,7 +159,7 @@ describe('with takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s invariants are not asked for, but they are with transfers', () => {
+  test('Raft’s safety invariants are not checked, whereas they are with leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
@@ -201,7 +204,7 @@ describe('with transfers and no takeover', () => {
   );
 
   test(
-    'the invariants find a target that takes office without an election',
+    'the election safety check detects a transfer target that becomes leader without an election',
     () => {
       const usurps: Tamper = (input) =>
         input.kind === 'transfer'
@@ -214,7 +217,9 @@ describe('with transfers and no takeover', () => {
 });
 
 describe('with local reads, judged by the history alone', () => {
-  /** Clocks are skewed at random but keep their rate, and clients move between replicas. */
+  /**
+   * Draws a run with local reads, in which clocks have random offsets but no drift, and clients move between replicas.
+   */
   function drawn(seed: number, settings: object): SwarmRun {
     const dice = new Dice(seed, 22);
     const run = withLearners(seed, dice, {
@@ -233,11 +238,10 @@ describe('with local reads, judged by the history alone', () => {
     return withTimeline(run, moves);
   }
 
-  // Payments only lower a balance, so a read that returns more than a payment left has missed that payment.
   const acknowledged = ({ history }: Simulation) =>
     history.filter(({ outcome }) => outcome === 'ok');
 
-  /** Reads that missed a payment acknowledged earlier than the bound, or the age that they state, allows. */
+  /** Counts the reads that are staler than `bound` or than the age that they report. */
   function tooOld(simulation: Simulation, bound: number): number {
     const all = acknowledged(simulation);
     const payments = all.filter(({ op }) => op.f === 'update');
@@ -252,7 +256,7 @@ describe('with local reads, judged by the history alone', () => {
     }).length;
   }
 
-  /** Reads that returned an older balance than their client had written or read. */
+  /** Counts the reads that returned an older balance than their client had already written or read. */
   function wentBack(simulation: Simulation): number {
     const lowest = new Map<string, number>();
     return acknowledged(simulation).filter(({ client, op, data, seen }) => {
@@ -264,14 +268,14 @@ describe('with local reads, judged by the history alone', () => {
   }
 
   const boundOf = (seed: number): number => [500 * MS, 2 * S, 5 * S][seed % 3]!;
-  /** Every fourth run has no bound, and only states ages. */
+  /** Raft read settings for a seed. Every fourth run has no staleness bound, and only reports each read's age. */
   const settingsOf = (seed: number) => ({
     session: seed % 5 > 0,
     ...(seed % 4 === 0 ? { age: true } : { maxAge: boundOf(seed) }),
   });
 
   test(
-    'no read is older than its bound or stated age, and sessions never go back',
+    'no read is staler than its bound or reported age, and reads within a session are monotonic',
     () => {
       const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
       for (const seed of SEEDS) {
@@ -290,7 +294,7 @@ describe('with local reads, judged by the history alone', () => {
   );
 
   test(
-    'a clock at half speed breaks the bound, and the measure sees it too',
+    'a clock at half speed violates the staleness bound, and the `ageViolations` metric reports it',
     () => {
       const breaks = (seed: number): boolean => {
         const run = drawn(seed, { maxAge: S });
@@ -306,7 +310,7 @@ describe('with local reads, judged by the history alone', () => {
   );
 
   test(
-    'the count finds a follower that takes every heartbeat for proof of freshness',
+    'the staleness check detects a follower that treats every heartbeat as proof of freshness',
     () => {
       const trusts: Tamper = (input) =>
         input.message?.kind === 'append-entries'
@@ -320,7 +324,7 @@ describe('with local reads, judged by the history alone', () => {
   );
 
   test(
-    'the count finds a replica that ignores the session',
+    'the monotonic-reads check detects a replica that ignores the client’s session',
     () => {
       const ignores: Tamper = (input) =>
         input.request ? { ...input, request: { ...input.request, after: undefined } } : input;

@@ -115,8 +115,8 @@ test('generated runs are valid and together cover every property', () => {
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // The generator never makes reads report their age, because that would change the runs of existing seeds. Enable
-  // it by hand here.
+  // Random runs never enable `age` (reads report their staleness), since adding it would change existing seeds' runs.
+  // So enable it here.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],

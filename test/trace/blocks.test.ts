@@ -1,4 +1,4 @@
-/** Golden traces of the protocols that agree on blocks. Run `vitest -u` to rewrite them, then review the diff. */
+/** Golden traces of the blockchain protocols. Run `vitest -u` to rewrite them, then review the diff. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { ledgers } from '../../src/engine/systems/ledgers/scenario.ts';
@@ -16,7 +16,7 @@ test.each([
     'decided equivocated locked next-round proposed',
   ],
 ] as const)(
-  'mode %s reproduces its golden trace, with every kind of its events',
+  'mode %s reproduces its golden trace, which includes every kind of event in its protocol',
   async (mode, field, value, healsAt, kinds) => {
     const timeline = [
       cut!,

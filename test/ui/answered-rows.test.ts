@@ -25,14 +25,14 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   );
 }
 
-test('during a partition, counts operations on the side where they were invoked', () => {
+test('during a partition, the answered-requests table counts operations on the side where they were invoked', () => {
   expect(rowsOf([CUT, ...ROAMING])).toEqual([
     ['South', 0, 2],
     ['North', 2, 2],
   ]);
 });
 
-test('lists a moved client’s current site even before it sends a request there', () => {
+test('the answered-requests table lists a moved client’s current site even before it sends a request there', () => {
   const carried = { kind: 'move', at: 2 * SECOND, client: 'asha', host: 'vashi' } as const;
   expect(rowsOf([carried])).toEqual([
     ['Vashi', 0, 0],
@@ -45,7 +45,7 @@ test('lists a moved client’s current site even before it sends a request there
   ]);
 });
 
-test('without a partition, counts operations at the site where they were invoked', () => {
+test('without a partition, the answered-requests table counts operations at the site where they were invoked', () => {
   expect(rowsOf(ROAMING)).toEqual([
     ['Churchgate', 2, 2],
     ['Andheri', 0, 0],
@@ -53,7 +53,7 @@ test('without a partition, counts operations at the site where they were invoked
   ]);
 });
 
-test('counts a client without a local replica on the side of the replica that it queries', () => {
+test('the answered-requests table counts a client without a local replica on the side of the replica that it queries', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

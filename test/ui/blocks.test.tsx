@@ -26,7 +26,7 @@ function lanesAt(seconds: number, settings: object[] = [], interventions: Interv
   };
 }
 
-it('each side of a partition has a lane with its own blocks above a common trunk', () => {
+it('the blockchain view shows each side of a partition as a separate fork from the common chain', () => {
   const { simulation, trunk, lanes } = lanesAt(40);
   expect(lanes.map(({ hosts }) => hosts.length)).toEqual([3, 4]);
   for (const { hosts, blocks } of lanes) {
@@ -36,7 +36,7 @@ it('each side of a partition has a lane with its own blocks above a common trunk
   }
 });
 
-it('after the repair the losing fork is shown as discarded for a while, and the winner’s balance is not stale', () => {
+it('after a partition heals, the losing fork is briefly shown as discarded, and the balance from the winning fork is not stale', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -51,7 +51,7 @@ it('after the repair the losing fork is shown as discarded for a while, and the 
   );
 });
 
-it('replicas that do not hear each other have a lane each, and the Byzantine one has none', () => {
+it('the blockchain view shows each mutually unreachable group of replicas separately, and omits the Byzantine replica', () => {
   const acts = [
     { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
     pay(SECOND, 'kabir', 400),
@@ -65,7 +65,7 @@ it('replicas that do not hear each other have a lane each, and the Byzantine one
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 
-it('the page shows heights, votes and undone payments, and the inspector a replica’s blocks and votes', async () => {
+it('the UI shows block heights, votes and undone payments, and the inspector shows a replica’s blocks and votes', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house;
   const playTo = (seconds: number): void => {

@@ -49,12 +49,12 @@ test('a partitioned departure board shows its stale value, with its age if the m
   const old = await signsAt('cut-dark', 27);
   expect(old['borivali']!.age).toMatch(/^[67]\ss ago$/);
   expect(old['borivali']!.label).toContain(old['borivali']!.age);
-  // More than 10 s into the partition, the value is too old to show.
+  // More than 10 s into the partition, the value exceeds the staleness bound and is not shown.
   const dark = await signsAt('cut-dark', 32);
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
-test('under bounded staleness the sides answer alone, and must refuse once the bound has passed', () => {
+test('under bounded staleness, both sides of a partition answer locally until the bound expires, then must refuse', () => {
   const run = runOf(TRAINS.runs['cut-dark']!);
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
@@ -65,9 +65,12 @@ test('under bounded staleness the sides answer alone, and must refuse once the b
   expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);
 });
 
-test.each(LANGUAGE_CHOICES)('$name: platform 0 is shown as “not yet”', async ({ id }) => {
-  const words = await wordsAbout(await loadWords(id), id, 'platform');
-  const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];
-  expect(displayValueText(words, null, 0)).toBe(none);
-  expect(displayValueText(words, null, 4)).toBe('PF\u00a04');
-});
+test.each(LANGUAGE_CHOICES)(
+  '$name: a departure board shows platform number 0 (unassigned) as “not yet”',
+  async ({ id }) => {
+    const words = await wordsAbout(await loadWords(id), id, 'platform');
+    const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];
+    expect(displayValueText(words, null, 0)).toBe(none);
+    expect(displayValueText(words, null, 4)).toBe('PF\u00a04');
+  },
+);

@@ -111,7 +111,7 @@ test.each([en, hiLatn, hi])(
   },
 );
 
-test('labels a host without a replica “no replica” and ignores it in its city’s summary', () => {
+test('the map labels a host without a replica “no replica” and omits it from its city’s summary', () => {
   const { state } = pageOf(india, []);
   const keepers = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
   const replicas = india.services['main']!.hosts.map((_, i) => ({
@@ -149,7 +149,7 @@ test('a second host at a site is labelled with its own id', () => {
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
 });
 
-test('a city with a flow and a database shows the stored value', () => {
+test('the label of a city with both a saga coordinator and a database shows the database’s value', () => {
   const [sign] = mapModel(en, pageOf(mumbai, []).state, [], false).signs;
   const signs = [
     { ...sign!, host: 'app', value: '3', isFlow: true },

@@ -9,7 +9,7 @@ import { en as hands } from '../../src/i18n/faults/en.ts';
 
 const across = { scenario: india };
 
-test('dropping a client on a city picks a replica there, preferring its own', () => {
+test('dragging a client onto a city picks a replica there, preferring the client’s original replica', () => {
   for (const client of india.clients) {
     const own = india.hosts.find(({ id }) => id === client.host);
     for (const city of ['mumbai', 'delhi', 'bengaluru']) {
@@ -28,7 +28,7 @@ test('dropping a client on a city picks a replica there, preferring its own', ()
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('moving a client back to a home without a replica names the home, not the replica’s site', () => {
+test('the notice for moving a client back to a home site without a replica names that site, not the replica’s', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
   if (!lata) throw new Error('nobody lives in Indore');
   const context = faultTextContext(en, hands, india);
@@ -49,7 +49,7 @@ test('moving a client back to a home without a replica names the home, not the r
   );
 });
 
-test('a client with the same name as one in the guided intro takes its home from the scenario', () => {
+test('a client that shares a name with one in the guided intro still takes its home site from the scenario', () => {
   const [asha, ravi] = mumbai.clients;
   if (!asha || !ravi) throw new Error('the stage has two phones');
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);

@@ -42,7 +42,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(within(meera).getByLabelText('What to add')).toHaveValue('');
   const off = { name: 'Take off: marigolds, 2 kg' };
   expect(within(meera).getByRole('button', off)).toBeVisible();
-  // Kabir has not read the list yet, so he has no item to remove.
+  // Client Kabir has not read the list yet, so he has no item to remove.
   expect(within(kabir).queryByRole('button', off)).toBeNull();
   house.until(({ slice }) => slice.signs?.every((sign) => !sign || sign.items.length > 0) === true);
   expect(steady(house.state().slice)).not.toBe(empty);

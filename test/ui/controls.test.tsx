@@ -30,7 +30,7 @@ const score = (name: RegExp) => get.button(name, screen.getByRole('list', { name
 const rowsOf = (name: string): string[] =>
   textsOf(within(get.table(name)).getAllByRole('row').slice(1));
 
-/** Cuts the north off, and pays ₹200 in the south and ₹150 in the north from a wallet of ₹300. */
+/** Partitions the northern sites, then pays ₹200 on one side and ₹150 on the other from a wallet of ₹300. */
 function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
   press('1');
@@ -71,7 +71,7 @@ it('an overdraft on the scoreboard opens a list of the payments that caused it',
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('calls a wallet overdrawn once its replicas have merged, but not under CP', async () => {
+it('the dashboard reports a wallet as overdrawn once its replicas have merged, but not under CP', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -136,7 +136,7 @@ it('the saved panel id `bill` opens the reconciliation of payments with balances
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('never calls payments linearizable, and compares the rupees created with and without the bug', async () => {
+it('the UPI case study never labels payments linearizable, and compares the money created with and without the bug', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -183,7 +183,7 @@ it('the values of a case study’s setting can be selected and compared side by 
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('offers modes and a strategy in one row, with N, R and W under Tunable', async () => {
+it('a case study offers its modes and a strategy in one row of controls, with N, R and W under Tunable', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -197,7 +197,7 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
   }
 });
 
-it('offers the modes and the ledger’s reconciliation for a scenario that is not a case study', async () => {
+it('a scenario that is not a case study still gets the mode selector and the ledger reconciliation', async () => {
   const {
     services,
     clients,
@@ -220,7 +220,7 @@ it('offers the modes and the ledger’s reconciliation for a scenario that is no
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
-it('lends a plain copy of a system its controls and names, but not its tries', async () => {
+it('a renamed copy of a case study’s scenario inherits its controls and labels, but not its demos', async () => {
   const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
   await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
@@ -230,7 +230,7 @@ it('lends a plain copy of a system its controls and names, but not its tries', a
   expect(screen.queryByText('Show me')).toBeNull();
 });
 
-it('pulls the delay down to nothing', async () => {
+it('the network delay slider can be set to “No delay”', async () => {
   const house = await openSystem('whatif');
   const delay = screen.getByRole('slider', { name: /^Delay/ });
   expect(delay).toHaveAttribute('aria-valuetext', '4G');
@@ -239,7 +239,7 @@ it('pulls the delay down to nothing', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('offers a view’s own amounts, and counts an edited price in the total', async () => {
+it('a case study offers its custom amounts, and an edited cost per refused request updates the total', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

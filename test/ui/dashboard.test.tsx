@@ -124,7 +124,7 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // Switching between CP and AP keeps the same two series on the charts, so the scales do not change.
+      // The charts on which to check the dashed lines, which show the other mode's run.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
@@ -138,7 +138,7 @@ describe.each([
   );
 });
 
-test('after a repair, the dashboard counts availability afresh', async () => {
+test('after a partition heals, the dashboard restarts its availability count', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(4000), fibres: ISLAND },
@@ -309,7 +309,7 @@ test('under Tunable, the dashboard sets N, R and W inline and shows whether quor
   expect(house.state().panel).toBeNull();
 });
 
-test('no other mode is compared with a run whose timeline switches the mode', () => {
+test('the dashboard shows no comparison with another mode if the run’s timeline switches modes', () => {
   const otherModeUnder = (value: string) =>
     new Alternatives({
       run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
@@ -320,7 +320,7 @@ test('no other mode is compared with a run whose timeline switches the mode', ()
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 
-test('the chart of replicas behind counts only those of the service in view', () => {
+test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
   const simulation = createSimulation(runOf({ scenario: 'merging' }));
   simulation.runUntil(ms(14_000));
   const metrics = measureMetrics(simulation);

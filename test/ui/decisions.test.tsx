@@ -37,7 +37,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('switching off one of a scenario’s decisions recomputes the outcome', async () => {
+it('switching off an operator decision in a scenario’s timeline recomputes the outcome', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -60,7 +60,7 @@ it('switching off one of a scenario’s decisions recomputes the outcome', async
   await find.button('Take back: Switch orders to AP');
 });
 
-it('moving one of a scenario’s decisions in time replays the run with the new time', async () => {
+it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time', async () => {
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   const chosen = { path: 'strategy', value: 'stay' };
   actions.tune([chosen]);
@@ -92,7 +92,7 @@ it('moving one of a scenario’s decisions in time replays the run with the new 
   expect(house.state().run.settings).toEqual(moved);
 });
 
-it('lists the decisions of a scenario file that is not a case study', async () => {
+it('the Decisions panel lists the operator decisions of a scenario file that is not a case study', async () => {
   const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
@@ -152,7 +152,7 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('judges a cell by a condition that names a reading which the cell does not show', async () => {
+it('a strategy grid cell’s pass condition can refer to a metric that the cell does not display', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -330,7 +330,7 @@ it('a timeline request offers only the operations and fields that its key’s da
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('labels counters of likes and seats without wallet or rupee wording', async () => {
+it('the editor labels counters of likes and seats without wallet or rupee wording', async () => {
   const { panel, editor, field } = await renderEditor();
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));

@@ -197,7 +197,7 @@ describe('the reachability grid', () => {
   });
 });
 
-it('the link table includes the packet loss that a storm adds to a link', async () => {
+it('the link table includes the extra packet loss from a storm fault', async () => {
   const { house, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {
@@ -253,7 +253,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-it('a replica gets the leadership by a transfer, and another takes over, which the map’s labels say', async () => {
+it('the fault panel can transfer leadership and force a takeover, and the map’s labels show the result', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   house.until(() => leader() !== null);
@@ -270,7 +270,7 @@ it('a replica gets the leadership by a transfer, and another takes over, which t
   expect(leader()).toBe('vashi');
   const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
-  // Among five labels, the status is the short one.
+  // With five labels on the map, the status uses its short form.
   expect(labelOf('vashi')).toMatch(/, primary$/);
   expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);
 });

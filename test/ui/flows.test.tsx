@@ -74,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('shows a credit whose reply was lost, and the money created by refunding on timeout', async () => {
+it('the payment view shows a credit whose reply was lost, and the money created by refunding on timeout', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -98,7 +98,7 @@ it('shows a credit whose reply was lost, and the money created by refunding on t
   expect(panel).toHaveTextContent('may pay the same rupees twice');
 });
 
-it('pays the chosen amount to the chosen payee', async () => {
+it('a client’s Pay button sends the chosen amount to the chosen payee', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   await user.selectOptions(
@@ -142,16 +142,19 @@ it('an open circuit breaker is marked on the map and reported to the payer', asy
   expect(screen.queryByRole('img', { name: /circuit breaker/ })).toBeNull();
 });
 
-it.each(['hi-Latn', 'hi'] as const)('names a payment’s calls in %s', async (language) => {
-  const house = await open('upi', language);
-  press('q');
-  house.until((state) => trailOf(state)?.operation.outcome === 'ok');
-  const { trail: says } = await loadFlowWords(language);
-  await waitFor(() => {
-    expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
-    expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
-  });
-});
+it.each(['hi-Latn', 'hi'] as const)(
+  'the payment view names each of a payment’s service calls in %s',
+  async (language) => {
+    const house = await open('upi', language);
+    press('q');
+    house.until((state) => trailOf(state)?.operation.outcome === 'ok');
+    const { trail: says } = await loadFlowWords(language);
+    await waitFor(() => {
+      expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
+      expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
+    });
+  },
+);
 
 it('displays a user-defined multi-step transaction with its own call and stage names', async () => {
   const errors = vi.spyOn(console, 'error');
@@ -193,11 +196,12 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // With every cable cut, several sides on one island share a pattern. Each needs its own React key.
+  // Regression check: partition sides that share a landmass and a fill pattern must not cause a duplicate React key
+  // error.
   expect(errors).not.toHaveBeenCalled();
 });
 
-it('shows how much each city has contributed to a merged wallet', async () => {
+it('the UI shows how much each city has contributed to a merged wallet', async () => {
   const house = await open('paytm');
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -216,7 +220,7 @@ it('shows how much each city has contributed to a merged wallet', async () => {
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('draws a saga’s whole plan, and a compensation that was lost under its step', async () => {
+it('the saga view draws all planned steps, with a lost compensation under the step that it compensates', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

@@ -71,7 +71,7 @@ it('opens the gallery by keyboard and loads the chosen case study', async () => 
   expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('offers one demo at a time, each ending with a link to the next', async () => {
+it('a case study offers one demo at a time, each ending with a link to the next', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await find.button(says.nextTry));
@@ -87,7 +87,7 @@ it('offers one demo at a time, each ending with a link to the next', async () =>
   expect(house.state().panel).toBe('systems');
 });
 
-it('the “wait” demo counts unanswered reads', async () => {
+it('the trains case study’s “wait” demo counts unanswered reads', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -109,7 +109,7 @@ it('the “wait” demo counts unanswered reads', async () => {
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('a case study’s commonly heard claims are shown next to the run’s measurements', async () => {
+it('common claims about a case study’s system are shown next to the run’s measurements', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -132,7 +132,7 @@ it('undo reverts an intervention made after a demo before reverting the demo', a
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('the “guess” demo stays available and counts stale reads', async () => {
+it('the trains case study’s “guess” demo stays available and counts stale reads', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -158,7 +158,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('the “control” demo serves reads while all writes fail', async () => {
+it('the trains case study’s “control” demo serves reads while all writes fail', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -206,13 +206,13 @@ it('the seats demo sells the same seats to three buyers', async () => {
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 
-it('a phone’s button offers the payee that the demo has just paid', async () => {
+it('a client’s Pay button defaults to the payee that the demo has just paid', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('a track shows how far the dot is behind, its jump back, and no dot after a refusal', async () => {
+it('the delivery route view shows how far the displayed position lags, its jump backwards, and no position after a refused read', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;
@@ -222,7 +222,7 @@ it('a track shows how far the dot is behind, its jump back, and no dot after a r
     .exec((await closeUp()).textContent)!
     .map(Number);
   expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
-  // 25 km/h are 6.94 m a second, and the age is in whole seconds.
+  // The rider's 25 km/h is 6.94 m/s. Allow about a second, because the age is shown in whole seconds.
   expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
   expect(phone()).toHaveTextContent(`${age} s old`);
   await show(house, 'refuse');

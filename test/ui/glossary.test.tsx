@@ -87,7 +87,7 @@ describe('the glossary panel', () => {
 
   it('gives each entry a name that term detection maps back to that entry', () => {
     const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
-    // These two are everyday words, so they are not detected without context.
+    // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
     expect(odd).toEqual(['term', 'log']);
   });
 });

@@ -25,7 +25,7 @@ const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
 const settings = (house: RenderedApp) => house.state().run.settings;
 
-it('lists every applicable bug with a description, the current protocol’s bugs first', async () => {
+it('the bug injection panel lists every applicable bug with a description, the current protocol’s first', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // Datatype-specific bugs do not apply: this scenario has no lists or text.
@@ -83,7 +83,7 @@ it('injecting another protocol’s bug switches to that protocol’s mode', asyn
   expect(findBanner()).toBeNull();
 });
 
-it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims linearizability', async () => {
+it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizability', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -100,7 +100,7 @@ it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims line
   await screen.findByText('Paxos: linearizable');
 });
 
-it('the banner reports and removes a bug in a compared run', async () => {
+it('the injected-bug banner reports and removes a bug in a compared run', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -117,7 +117,7 @@ it('the banner reports and removes a bug in a compared run', async () => {
   expect(store.getState().run.settings).toEqual([]);
 });
 
-it('the banner removes a bug that is set in an opened scenario file', async () => {
+it('the injected-bug banner removes a bug that is set in an opened scenario file', async () => {
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };

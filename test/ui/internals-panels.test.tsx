@@ -14,7 +14,7 @@ async function open(house: RenderedApp, row: RegExp, title: string | RegExp): Pr
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));
 
-/** Partitions South Mumbai, lets Asha request ₹400 and Ravi ₹300, then pauses. */
+/** Partitions South Mumbai, has clients Asha and Ravi request payments of ₹400 and ₹300, then pauses. */
 function crisis(house: RenderedApp): void {
   house.settle();
   press('1');
@@ -54,7 +54,8 @@ describe('the event log', () => {
     house.settle();
     const cut = run.interventions[0];
     expect(house.state().playhead).toBe(cut?.at);
-    // Messages in flight on the cut links are logged as lost at the same instant.
+    // The cut's line is among the first three, not necessarily first: messages lost to the cut are logged at the same
+    // instant.
     expect(lines(panel).findIndex((line) => line.includes('Cut: '))).toBeLessThan(3);
     expect(lines(panel).some((line) => line.includes('Ravi is told'))).toBe(false);
     expect(lines(panel).length).toBeLessThan(before.length);
@@ -253,7 +254,7 @@ describe('the “Model and limits” panel', () => {
     expect(house.state().run.settings).toEqual([set[0]]);
   });
 
-  it('hides the “As shipped” button during the guided intro', async () => {
+  it('hides the “As shipped” (real systems’ defaults) button during the guided intro', async () => {
     const house = await renderApp();
     const card = await house.openPanel('model', 'Model and limits');
     expect(get.table(/^Compared with the original systems/, card)).toBeVisible();

@@ -64,7 +64,7 @@ it('every published figure has a complete, unique label in every language', asyn
   }
 });
 
-it('formats published figures as the papers print them', () => {
+it('the laboratory panel formats published figures as the papers print them', () => {
   const printed = EXPERIMENTS.flatMap(({ published }) =>
     published.map((row) => printedText(says, row, row.value).replace('\u00a0', ' ')),
   );
@@ -73,7 +73,7 @@ it('formats published figures as the papers print them', () => {
   );
 });
 
-it('runs the opened experiment to completion and shows its results next to the published ones', async () => {
+it('the laboratory panel runs an experiment to completion and shows its results next to the published ones', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   await house.openPanel('laboratory', says.title);
@@ -95,7 +95,7 @@ it('runs the opened experiment to completion and shows its results next to the p
   expect(get.button(says.again)).toBeVisible();
 });
 
-it('measures a quorum system with the user’s chosen N and W', async () => {
+it('the laboratory panel measures a quorum system with the user’s chosen N and W', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   await house.openPanel('laboratory', says.title);

@@ -155,14 +155,17 @@ describe('a lesson exercise', () => {
     [15, /^Too early/],
     [40, /^₹200 was taken, and she sees Pending/],
     [200, /^She was told Paid/],
-  ])('explains the outcome of a partition %i ms after Asha’s payment', async (after, note) => {
-    const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
-    const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
-    await renderLessonApp({
-      fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
-    });
-    expect(said()).toMatch(note);
-  });
+  ])(
+    'explains the outcome of a partition %i ms after the client Asha’s payment',
+    async (after, note) => {
+      const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
+      const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
+      await renderLessonApp({
+        fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
+      });
+      expect(said()).toMatch(note);
+    },
+  );
 
   it('plays its setup interventions first when opened from a link', async () => {
     const { now } = await renderLessonApp({

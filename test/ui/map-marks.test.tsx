@@ -183,7 +183,7 @@ describe('an overload', () => {
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
-  test('shows how many requests a full queue has refused, and who retries', async () => {
+  test('is shown on the map with the number of requests that a full queue rejected, and the retrying clients', async () => {
     const at = rush('plain', 6.5e6);
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
@@ -198,7 +198,7 @@ describe('an overload', () => {
     expect(room()).toBeNull();
   });
 
-  test('shows how many wait in the waiting room, and its rate', async () => {
+  test('is shown on the map with the waiting room’s queue length and admission rate', async () => {
     const at = rush('room', 6.5e6);
     await show(at);
     const { waiting } = at.simulation.congestion;
@@ -208,7 +208,7 @@ describe('an overload', () => {
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('adds up shards, and shows none as missing the others’ writes', async () => {
+  test('with sharded stock shows the total over all shards, and marks no shard as missing the others’ writes', async () => {
     await show(rush('split', 15e6));
     await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();

@@ -218,7 +218,7 @@ test('focusing a replica dims exactly the replicas that it cannot reach', () => 
   expect(faded()).toEqual([]);
 });
 
-test('renders each side’s name, replica count and status, and the quorum counter', () => {
+test('the map renders each partition side’s name, replica count and status, and the quorum counter', () => {
   show({
     model: {
       ...modelWith(CUT),

@@ -71,7 +71,7 @@ describe('freshness in the Metrics panel', () => {
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
-    // Asha's read after the repair shows that her payment was lost.
+    // Client Asha's read after the partition heals shows that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
     const checks = get.dialog('The operations behind it');
@@ -84,7 +84,7 @@ describe('freshness in the Metrics panel', () => {
   });
 });
 
-/** Asha and Ravi both pay while South Mumbai is partitioned; then the partition heals. */
+/** Clients Asha and Ravi both pay while South Mumbai is partitioned; then the partition heals. */
 const crisis = [
   pay(ms(1200), 'asha', 100),
   CUT,

@@ -7,7 +7,10 @@ import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, runOf } from './runs.ts';
 import { click, get } from './user.ts';
 
-/** Plays a double spend and clicks "Show the moment". `left` is the playhead before the click. */
+/**
+ * Plays a double spend and clicks "Show the moment", which seeks to the violation. `left` is the playback position
+ * before the click.
+ */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
   const house = await renderApp({ free: true });
   house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
@@ -36,7 +39,7 @@ describe('showing the moment of a violation', () => {
     ).toBeInTheDocument();
   });
 
-  it('returns to the previous playhead on Back and resumes the same run', async () => {
+  it('returns to the previous playback position on Back and resumes the same run', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
@@ -47,7 +50,7 @@ describe('showing the moment of a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('ends when playback reaches the previous playhead', async () => {
+  it('ends when playback reaches the position from which the user jumped', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,7 +60,7 @@ describe('showing the moment of a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('ends when an intervention starts a new branch', async () => {
+  it('ends when an intervention starts a new timeline branch', async () => {
     const { state, until } = await shown();
     // Intervening in the past starts a branch, so there is no position to return to.
     const phone = get.region(/^Asha/);

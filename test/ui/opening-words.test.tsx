@@ -13,7 +13,7 @@ const caption = () =>
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
 /**
- * Plays the guided intro and returns each step's last caption. 'decided' is the caption once Ravi's payment
+ * Plays the guided intro and returns each step's last caption. 'decided' is the caption once client Ravi's payment
  * succeeds.
  */
 function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
@@ -100,7 +100,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('shows Asha’s refusal and a valid order for the successful operations', async () => {
+  it('shows client Asha’s refused payment and a valid order for the successful operations', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();

@@ -1,4 +1,4 @@
-/** The grid, side by side and decisions in the two systems about overload. */
+/** Tests the strategy grid, side-by-side view and Decisions panel in the two overload case studies. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -8,7 +8,7 @@ import { runSamples } from '../../src/worker/batch/sample.ts';
 import { renderStage } from './render-app.tsx';
 import { find } from './user.ts';
 
-/** The batch worker runs in this process, when a test asks. */
+/** Runs the batch worker's job in this process when a test calls `batch.run()`. */
 const batch = vi.hoisted(() => ({ run: (): void => undefined }));
 vi.mock('../../src/worker/batch/client.ts', () => {
   const openTrial: OpenTrial = (question, hear) => {
@@ -28,11 +28,11 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('irctc has its four strategies in one grid, and only AP sells a berth twice', async () => {
+it('the `irctc` case study compares its four strategies in one grid, and only AP sells a train berth twice', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
-  // The panel asks for its runs in an effect, which may run after the table appears.
+  // Retry: the panel requests its runs in a React effect, which may fire after the table appears.
   await waitFor(() => {
     act(() => batch.run());
     for (const cell of table.getAllByRole('button'))
@@ -53,13 +53,13 @@ it('irctc has its four strategies in one grid, and only AP sells a berth twice',
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('any three of irctc’s strategies stand side by side', async () => {
+it('any three of the `irctc` case study’s strategies can be compared side by side', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
-  // Until the system's record has loaded, the three modes would be compared.
+  // Wait for the case study to load; before that, Side by side would compare modes instead of strategies.
   await find.button('Compare all');
   await user.click(await find.button('Side by side'));
-  // Queries by role or label are too slow to poll on three runs.
+  // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
   const labelled = (label: string) =>
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;
   const board = (name: string) => textOf(labelled(`Scoreboard: ${name}`));
@@ -93,7 +93,7 @@ it('any three of irctc’s strategies stand side by side', async () => {
   }
 });
 
-it('moving the sale’s waiting room, and taking it back, counts the ending anew', async () => {
+it('rescheduling or cancelling the decision to open a waiting room recomputes the sale’s outcome', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

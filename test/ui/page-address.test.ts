@@ -21,7 +21,7 @@ test.each([
   ['file:///home/meera/cap-local.html', 'file'],
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
-])('shares %s unchanged, with warning %s', async (url, reach) => {
+])('the page URL %s is shared unchanged, with the warning %s', async (url, reach) => {
   expect(await findPageAddress(url)).toEqual({ url, reach });
   expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
 });

@@ -99,7 +99,7 @@ describe('the page in free play', () => {
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
-  it('pays the amount selected on the client’s card', async () => {
+  it('pays the amount selected in the client’s controls', async () => {
     const house = await renderFreePlay();
     change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), '50');
     click('Asha: pay ₹50');
@@ -121,7 +121,7 @@ describe('the page in free play', () => {
     expect(asha).toHaveTextContent('just now');
     house.settleAfter(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
     expect(asha).toHaveTextContent(/\d+ s ago/);
-    // Ravi has sent no request, so his card still shows the old balance.
+    // Client Ravi has sent no request, so his displayed balance is still the old one.
     expect(ravi).toHaveTextContent(/₹600stale for \d+ s/);
   });
 

@@ -196,8 +196,8 @@ it('presenter view advances with the Next button and exits on browser Back', asy
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
   };
-  // The test DOM does not navigate, so an earlier test's Back may still be pending. The first popstate event
-  // completes that one.
+  // Go back twice: the first popstate may only complete a Back left pending by an earlier test, as the test DOM does
+  // not navigate.
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();

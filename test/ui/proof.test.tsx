@@ -139,7 +139,8 @@ it('substituting the suggested valid reply makes the history linearizable', () =
     const all = evidenceContext(EN.words, simulation.scenario, simulation.history);
     const broken = new Set<string>();
     for (const violation of simulation.measures().violations) {
-      // Checks only each key's first violation, because later histories contain several.
+      // Check only each key's first violation: correcting one reply cannot make a history with several violations
+      // linearizable.
       if (broken.has(violation.key)) continue;
       broken.add(violation.key);
       const version = validVersion(all.operations, violation);

@@ -1,4 +1,4 @@
-/** Each preset of the Tunable mode is run, and does what its statement says. */
+/** Simulates each quorum preset of the Tunable mode and checks that it behaves as its description says. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { isPresetInForce, presetChanges, presetsFor } from '../../src/store/run/presets.ts';
@@ -17,7 +17,7 @@ function runWith(id: string) {
 const CUT: Intervention = { kind: 'cut', at: ms(500), fibres: ISLAND };
 const AT_ONCE = [pay(ms(1500), 'asha', 400), pay(ms(1500), 'ravi', 300)];
 
-test('a preset is marked as in force once it is applied, and no other is', () => {
+test('after a quorum preset is applied, it is the only one marked as active', () => {
   for (const { id } of presetsFor(BEFORE)) {
     const after = tunableOf(runWith(id), [])!;
     expect(presetsFor(after).filter((one) => isPresetInForce(after, one))).toMatchObject([{ id }]);
@@ -25,7 +25,7 @@ test('a preset is marked as in force once it is applied, and no other is', () =>
   expect(presetsFor(BEFORE)).toHaveLength(4);
 });
 
-test('none is offered where replicas are counted per region', () => {
+test('no quorum preset is offered if the replication factor is set per region', () => {
   expect(presetsFor(tunableOf(runOf({ scenario: 'india' }), [])!)).toEqual([]);
 });
 
@@ -40,7 +40,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', (seed) => {
     };
   }
 
-  test('profiles: a read sees the acknowledged write, yet two payments start from one balance', () => {
+  test('the `profiles` preset: a read sees the acknowledged write, but two concurrent payments can spend the same balance', () => {
     const inTurn = play('profiles', pay(ms(1500), 'asha', 100), check(ms(1700), 'ravi'));
     expect(inTurn).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 500, violations: [] });
     expect(play('profiles', ...AT_ONCE)).toMatchObject({
@@ -49,14 +49,14 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', (seed) => {
     });
   });
 
-  test('feeds: a write needs two replicas, and a later read can miss it', () => {
+  test('the `feeds` preset: a write needs two replicas, and a later read can miss it', () => {
     const stale = [CUT, pay(ms(1500), 'asha', 100), check(ms(2500), 'ravi')];
     expect(play('feeds', ...stale)).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 600 });
     const alone = play('feeds', { kind: 'crash', at: ms(400), host: 'worli' }, ...stale);
     expect(alone.outcomes).toEqual(['failed', 'ok']);
   });
 
-  test('logs: a replica answers alone in a partition, and a write is lost', () => {
+  test('the `logs` preset: an isolated replica still answers during a partition, and a write is lost', () => {
     const { outcomes, lostWrites } = play(
       'logs',
       { kind: 'crash', at: ms(400), host: 'worli' },
@@ -69,7 +69,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', (seed) => {
     expect(lostWrites).toHaveLength(1);
   });
 
-  test('payments: both rivals are answered in time and one is declined; a minority refuses', () => {
+  test('the `payments` preset: of two conflicting payments one succeeds and one is declined, and a minority side refuses requests', () => {
     const { outcomes, violations } = play('payments', ...AT_ONCE);
     expect([new Set(outcomes), violations]).toEqual([new Set(['declined', 'ok']), []]);
     expect(play('payments', CUT, ...AT_ONCE).outcomes).toEqual(['failed', 'ok']);

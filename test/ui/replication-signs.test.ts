@@ -1,4 +1,4 @@
-/** The map's labels and the caption for a log with many learners, on the sixteen hosts of `edge`. */
+/** Tests the map's labels and caption for Raft with many learners, on the sixteen hosts of the `edge` scenario. */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -47,14 +47,14 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s label shows its primary, or else its running follower that is furthest behind', () => {
+test('a city’s label shows its primary or, if it has none, its live follower with the most lag', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);
   expect(status('bengaluru')).toEqual([expect.stringMatching(/^lag 0\.\d s$/)]);
 });
 
-test('a small map keeps the labels of the primary, the phones’ hosts and a crashed host', () => {
+test('a small map keeps only the labels of the primary, the clients’ hosts and a crashed host', () => {
   const { signs } = pageAfter({ kind: 'crash', at: 1, host: 'goa' });
   expect(signs(false)).toHaveLength(8);
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
@@ -121,7 +121,7 @@ test('in a partition, the caption says that local reads may be stale', () => {
     expect(captionText(words, state).main).toContain('local read stale');
 });
 
-test('a side with many places is titled by the first and a count', () => {
+test('a partition side with many sites is named by its first site and a count of the rest', () => {
   const { groups } = pageAfter(cut('goa-mumbai')).state.slice;
   expect(groups.map(({ name }) => sideName(en, edge, [name]))).toEqual([
     expect.stringMatching(/^goa$/i),

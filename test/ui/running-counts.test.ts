@@ -58,8 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // Only the first violation's evidence is cached incrementally. Look up the others in a copy of the list,
-        // so that this cache stays intact.
+        // `witnessesOf` caches its work on a list. Use a copy of the list for all but the first violation, so that the
+        // first one's cache keeps being tested.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

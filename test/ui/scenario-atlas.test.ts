@@ -153,7 +153,7 @@ describe('the map geometry of a scenario', () => {
     const wide = ({ nodes }: typeof layout): number =>
       (nodes['vashi']?.x ?? 0) - (nodes['worli']?.x ?? 0);
     expect(wide(layout)).toBeGreaterThan(0.6 * wide(home));
-    // Pune is still drawn to the south-east.
+    // Pune is moved to the map's edge but is still drawn to the south-east.
     const at = layout.nodes['pune']!;
     for (const host of Object.keys(MUMBAI.hosts)) {
       expect(at.x).toBeGreaterThan(layout.nodes[host]!.x);

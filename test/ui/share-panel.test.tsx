@@ -130,7 +130,7 @@ it('shows a QR code and warns when the link may be too long to scan', async () =
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('includes other branches in the link by default only while one is being compared', async () => {
+it('a share link includes other timeline branches by default only while one is being compared', async () => {
   const house = await playing();
   const { actions } = house;
   actions.cut(ISLAND);
@@ -182,7 +182,7 @@ function selected(): string {
   return value.slice(selectionStart ?? 0, selectionEnd ?? 0);
 }
 
-it('without the Clipboard API, copies via execCommand, or selects the link for manual copying', async () => {
+it('without the Clipboard API, the Share panel copies via execCommand, or selects the link for manual copying', async () => {
   await playing();
   const copied: string[] = [];
   let allowed = true;
@@ -205,7 +205,7 @@ it('without the Clipboard API, copies via execCommand, or selects the link for m
   expect(selected()).toBe(linkField().value);
 });
 
-it('selects the link for copying if sharing is not allowed, but not if the user cancels', async () => {
+it('the Share panel selects the link for copying if native sharing is denied, but not if the user cancels', async () => {
   await playing();
   let refusal = 'AbortError';
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));

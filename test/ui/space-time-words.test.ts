@@ -57,7 +57,7 @@ const ACTS: Intervention[] = [
   pay(ms(2000), 'ravi', 50),
   { kind: 'heal', at: ms(4000), fibres: ISLAND },
   check(ms(4050), 'asha'),
-  // Worli is paused through the election, so it resumes still following the old leader.
+  // The Worli replica is paused through the election, so it resumes still following the old leader.
   { kind: 'pause', at: ms(5900), host: 'worli' },
   { kind: 'crash', at: ms(6000), host: 'bkc' },
   pay(ms(6010), 'ravi', 10),

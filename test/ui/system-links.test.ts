@@ -11,10 +11,10 @@ const named = [
   ),
 ];
 
-it('the card and the interview answers name only built-in case studies', () => {
+it('the summary card and the interview answers refer only to built-in case studies', () => {
   expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 
-it('every case study is linked from the card or an interview answer', () => {
+it('every case study is linked from the summary card or an interview answer', () => {
   expect(builtIn.filter((id) => !named.includes(id))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** What the page says when a link's system has parts that cannot be used. */
+/** Tests the notice shown when a case study embedded in a share link has invalid parts. */
 import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -23,20 +23,23 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   ['en', { variantOf: 'tram' }, /without its system.*variantOf: there is no system called “tram”/],
   ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
   ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],
-])('in %s, a link with the system %j names what is left out', async (language, system, text) => {
-  const page = await renderApp({ free: true, language });
-  const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
-  page.actions.openLink(link.ok ? link.value : '');
-  await vi.waitFor(
-    () => {
-      page.settle();
-      expect(screen.getAllByText(text)).not.toHaveLength(0);
-    },
-    { timeout: 5000 },
-  );
-});
+])(
+  'in %s, opening a link with the invalid case study data %j shows which parts were dropped',
+  async (language, system, text) => {
+    const page = await renderApp({ free: true, language });
+    const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
+    page.actions.openLink(link.ok ? link.value : '');
+    await vi.waitFor(
+      () => {
+        page.settle();
+        expect(screen.getAllByText(text)).not.toHaveLength(0);
+      },
+      { timeout: 5000 },
+    );
+  },
+);
 
-it('refuses a file with a reading named constructor', () => {
+it('a case study file with a metric named `constructor` is rejected', () => {
   expect(openText(JSON.stringify({ version: 1, scenario: mumbai, readings }))).toMatchObject({
     notice: { parameters: { kind: 'out-of-range', field: 'readings.constructor' } },
   });

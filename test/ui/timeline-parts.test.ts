@@ -21,7 +21,7 @@ test('collapsing idle time keeps interventions under 0.5 s apart distinct on a f
   for (const [i, place] of places.slice(1).entries()) {
     expect(place - places[i]!).toBeGreaterThan(3);
   }
-  // A linear scale would not separate them.
+  // A linear time scale would not separate these interventions.
   const { x } = evenScale(SPAN);
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
@@ -87,7 +87,7 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
   finishedAt: invokedAt + 1,
 });
 
-test('pairs equal payments made at different times in two branches', () => {
+test('the branch comparison matches up equal payments made at different times in two branches', () => {
   const here = (at: number, amount = 300, client = 1): OperationDifference => ({
     here: paid(client, at, amount),
     there: null,
@@ -104,7 +104,7 @@ test('pairs equal payments made at different times in two branches', () => {
   const [one] = paired([there(4), here(5)]);
   expect(one).toMatchObject({ fates: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
-  // Pairs with the nearest candidate; the other payment stays unmatched.
+  // A payment is matched with the nearest one in the other branch; the remaining one stays unmatched.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);

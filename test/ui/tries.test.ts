@@ -24,7 +24,7 @@ const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.
 });
 const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
-it('has a case study for every file of expected closing texts', () => {
+it('every file of expected closing texts belongs to a case study', () => {
   expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
 });
 
@@ -99,7 +99,7 @@ describe('while a system is still loading', () => {
   });
 });
 
-it('shows, of a crowd’s wallets, one that two cities overdraw together', () => {
+it('the Paytm demo with background clients shows a wallet that two cities overdraw together', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
   const one = system.tries!.find(({ id }) => id === 'crowd')!;
   const { slice } = play(system, one, true);
@@ -110,7 +110,7 @@ it('shows, of a crowd’s wallets, one that two cities overdraw together', () =>
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // The browser test of systems plays every demo each day; under `npm test` this plays only the one that ends first.
+  // The time of a demo's last step. Without PROVE=1, only the demo that ends first is played.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(

@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('sets SERIAL for reads and writes together, with a strict quorum, and leaves it together', async () => {
+  it('switches reads and writes to SERIAL together, with a strict quorum, and away from SERIAL together', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -277,7 +277,7 @@ describe('a run with custom quorums', () => {
   });
 });
 
-it('a preset sets the levels and the deadline, and says what it guarantees', async () => {
+it('a quorum preset sets the consistency levels and the client timeout, and describes its guarantees', async () => {
   const house = await renderApp({ free: true });
   const dialog = within(await openTunable(house));
   const feeds = dialog.getByRole('button', { name: 'Feeds', pressed: false });

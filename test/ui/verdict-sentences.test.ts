@@ -130,7 +130,8 @@ describe('the stated cause of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // If more links were cut than needed, a matching named cut narrows down the list.
+    // If the cut links include a predefined partition that is enough to explain the violation, only its links are
+    // named.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );

@@ -7,7 +7,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
 import { click, get, textsOf } from './user.ts';
 
-/** Plays background traffic under AP until it has that many violations, all before any partition. */
+/** Plays background traffic under AP, without a partition, until there are `violationCount` violations. */
 async function crowd(violationCount: number): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
   const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed: 2 });

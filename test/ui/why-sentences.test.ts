@@ -33,7 +33,7 @@ function only({ history }: Simulation): OperationRecord {
   return history[0]!;
 }
 
-test('explains a refusal on the minority side by the missing majority', () => {
+test('the explanation of a refusal on the minority side cites the missing majority', () => {
   const one = only(
     simulated(
       runOf({
@@ -48,7 +48,7 @@ test('explains a refusal on the minority side by the missing majority', () => {
   );
 });
 
-test('explains a refusal before the first election by the missing leader', () => {
+test('the explanation of a refusal before the first election cites the missing leader', () => {
   const one = only(simulated(runOf({ interventions: [pay(ms(20), 'ravi', 100)] }), ms(2000)));
   expect(one).toMatchObject({ why: 'no-leader', reply: { gathered: { have: 5, need: 3 } } });
   expect(explanationOf(EN, one, 'andheri')).toBe(
@@ -75,7 +75,7 @@ const timedOut = (act: typeof pay | typeof check, readTimeout: number) =>
     ),
   );
 
-test('says that nothing was written if a payment timed out before its write phase', () => {
+test('the explanation says that nothing was written if a payment timed out before its write phase', () => {
   const one = timedOut(pay, ms(300));
   expect(one).toMatchObject({ outcome: 'failed', why: 'timed-out' });
   expect(explanationOf(EN, one, 'nariman-point')).toBe(
@@ -83,7 +83,7 @@ test('says that nothing was written if a payment timed out before its write phas
   );
 });
 
-test('says that a timed-out payment may have happened, but only “no answer” for a read', () => {
+test('the explanation says that a timed-out payment may have happened, but only “no answer” for a read', () => {
   const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(
@@ -210,7 +210,7 @@ test.each([
     /^(A race|Replication lag), not a partition/,
   ],
 ] as const)(
-  'names the cause of a double spend from two cities at %s after %j',
+  'the explanation names the cause of a double spend from two cities at %s after %j',
   (level, first, cause) => {
     const run = runOf({
       scenario: 'cassandra-india',

@@ -23,7 +23,7 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('under bounded staleness, a failed read does not change the time as of which a client’s value was current', () => {
+test('under bounded staleness, a failed read does not update the as-of time of a client’s displayed value', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);

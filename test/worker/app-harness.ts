@@ -31,7 +31,7 @@ export interface AppHarness {
   readonly saved: Map<string, string>;
   readonly tab: Map<string, string>;
   readonly address: { fragment: string };
-  /** Makes all workers stop responding until a new one is opened. (`breakLine`, below, crashes the newest worker.) */
+  /** Makes all workers stop responding until a new one is opened. */
   readonly silence: () => void;
   readonly breakLine: () => void;
   readonly workersOpened: () => number;

@@ -299,7 +299,7 @@ describe('links and reloads', () => {
   });
 });
 
-test('a cut’s position along a link is rounded to whole per mille', () => {
+test('a cut’s position along a link is rounded to the nearest thousandth', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour'], [333.4]);
   harness.until((state) => 'harbour' in state.slice.cuts);

@@ -22,7 +22,7 @@ const OPENING = 'opening';
 vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
 vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
-    // Called by autosave when the user opens another case study.
+    // Starts a new history entry. Autosave calls this when the user opens another case study.
     turn: () => address.turn?.(),
     store: {
       getState: () => ({ ...page, openingStep: null }),
@@ -276,13 +276,13 @@ test('with presenter view and a comparison both open, Back closes only the one o
   enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // Following a link does not call `close`, because the link restores its own comparison.
+  // Following a link must not call the open comparison's `close`, because the link itself determines what is compared.
   enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('saving an embedded run removes the lab parameter from the URL and keeps embed', async () => {
+test('autosaving an embedded run removes the `lab` URL parameter and keeps `embed`', async () => {
   show(null, '', '/?lab&embed');
   const { play } = await load();
   play('1');

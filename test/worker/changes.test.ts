@@ -15,7 +15,7 @@ function cutOff(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-/** The parts of the state that undo and redo restore, plus the playhead. */
+/** The parts of the state that undo and redo restore, plus the playback position. */
 const undoableState = ({ run, playhead }: State): unknown => [
   run.mode ?? 'cp',
   run.seed,
@@ -43,7 +43,7 @@ describe('undo and redo', () => {
       harness.until((state) => state.run !== before && isShown(state));
       states.push(undoableState(harness.state()));
     }
-    // Compare states without the playhead, because each intervention advances it by 1 µs.
+    // Compare states without the playback position, because each intervention advances it by 1 µs.
     const moment = (state: unknown): unknown => (state as unknown[]).slice(0, 4);
     for (const back of [1, 2]) {
       for (const [i, [kind]] of [...steps.entries()].toReversed()) {
@@ -163,7 +163,7 @@ describe('a slow replay', () => {
     harness.until((state) => state.replaying === 'bound');
     harness.until((state) => isShown(state) && state.slice.groups.length === 1, 600_000);
     expect(harness.state().run.interventions).toEqual([]);
-    // A replacement would have opened a second worker.
+    // Only one worker was opened: replacing an unresponsive worker would have opened a second.
     expect(harness.workersOpened()).toBe(1);
   });
 });

@@ -97,7 +97,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
       const view = { service, key };
       let run = runOf(record, {});
       const controls = controlsOf(record, run, view);
-      // Two passes, in both option orders, so that each control changes while the others are off their defaults.
+      // Go through the controls twice, so that each is also changed after all the others have been.
       for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
         const ids = control.options.map(({ id }) => id);
         for (const id of [...ids.toReversed(), ...ids]) {
@@ -136,7 +136,7 @@ it('the mode selector works together with a slider that chooses between strategi
   }
 });
 
-it('combines CP with escrow', () => {
+it('a case study’s controls can combine CP mode with escrow (per-replica shares of the stock)', () => {
   const record = recordOf('merging');
   const view = { service: 'seats', key: 'seats' };
   const [modes, escrow] = controlsOf(record, runOf(record, {}), view);
@@ -153,22 +153,25 @@ it.each([
   ['paytm', 'majority', 'majority'],
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
-])('a plain copy of %s with %s written in borrows its controls', (name, strategy, expected) => {
-  const original = recordOf(name).scenario;
-  const written = writtenScenario(runOf(recordOf(name), { strategy }));
-  if (!written.ok) throw new Error(written.problem.kind);
-  const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
-  const borrowed = borrowedSystem(copy)!;
-  expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
-  const record = { ...borrowed.record, original };
-  const run = { ...runOf(record, {}), scenario: copy };
-  expect(chosen(record, run).join(' ')).toBe(expected);
-  for (const [index, control] of controlsOf(record, run).entries()) {
-    for (const { id } of control.options) {
-      const next = choosing(run, control, id);
-      // Taking a bug or a breaker back edits the scenario, and the page borrows again.
-      const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
-      expect(chosen(again, next)[index]).toBe(id);
+])(
+  'a renamed copy of the scenario %s with the strategy %s inlined inherits that case study’s controls',
+  (name, strategy, expected) => {
+    const original = recordOf(name).scenario;
+    const written = writtenScenario(runOf(recordOf(name), { strategy }));
+    if (!written.ok) throw new Error(written.problem.kind);
+    const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
+    const borrowed = borrowedSystem(copy)!;
+    expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
+    const record = { ...borrowed.record, original };
+    const run = { ...runOf(record, {}), scenario: copy };
+    expect(chosen(record, run).join(' ')).toBe(expected);
+    for (const [index, control] of controlsOf(record, run).entries()) {
+      for (const { id } of control.options) {
+        const next = choosing(run, control, id);
+        // Some options edit the scenario itself, so derive the controls again from the edited scenario, as the UI does.
+        const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
+        expect(chosen(again, next)[index]).toBe(id);
+      }
     }
-  }
-});
+  },
+);

@@ -300,7 +300,7 @@ describe('an intervention that one compared run would refuse', () => {
 });
 
 describe('the playhead in a comparison', () => {
-  test('waits for an unresponsive worker and resumes once it is replaced', () => {
+  test('waits for an unresponsive worker, and resumes once that worker is replaced', () => {
     const harness = compared(['ap']);
     playUntil(harness, 2 * SECOND);
     // Silences the most recently opened worker, which belongs to the compared run.

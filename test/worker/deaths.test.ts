@@ -31,7 +31,7 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** Both count frames: `next` before the intervention is made, and `after` from then until the worker dies. */
+  /** `next`: frames to play before the intervention. `after`: frames from then until the worker dies. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),

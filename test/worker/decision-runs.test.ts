@@ -16,7 +16,7 @@ const SITE = {
 };
 const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0 };
 
-/** Two workers that answer only when told to, and the store that they serve. */
+/** Creates the decision grid's store with a pool of two fake workers that reply only when the test tells them to. */
 function harness() {
   const workers: {
     question?: TaskQuestion;
@@ -48,7 +48,7 @@ function harness() {
     const resolved = resolveDecision({ ...DEFAULT_DECISION, ...change });
     if (resolved.ok) grid.measure(planGrid(resolved.value.decision));
   };
-  /** Answers everything, and returns how many runs that took. */
+  /** Makes the workers finish all pending tasks, and returns the number of runs that they simulated. */
   const finish = async (): Promise<number> => {
     const before = runs;
     while (busy().length > 0) busy().at(-1)!.answer();
@@ -58,7 +58,7 @@ function harness() {
   return { grid, workers, busy, measure, finish, state: grid.store.getState };
 }
 
-test('an edit keeps the cells that it does not touch', async () => {
+test('editing the decision grid’s inputs re-simulates only the affected cells', async () => {
   const { measure, finish, state } = harness();
   measure();
   expect(await finish()).toBe(4 * 9 * 20);
@@ -71,7 +71,7 @@ test('an edit keeps the cells that it does not touch', async () => {
   expect(state()).toMatchObject({ status: 'running', runs: 0, done: 0 });
 });
 
-test('Stop closes every worker at once and ignores late answers, and the rest can be measured later', async () => {
+test('stopping the decision grid closes all workers at once and ignores late replies, and it can resume later', async () => {
   const { grid, workers, busy, measure, finish, state } = harness();
   measure();
   for (let i = 0; i < 4; i++) for (const worker of busy()) worker.answer();
@@ -83,7 +83,7 @@ test('Stop closes every worker at once and ignores late answers, and the rest ca
   expect(await finish()).toBe(720 - 72);
 });
 
-test('a worker’s death ends the measuring as failed', async () => {
+test('the decision grid’s status becomes `failed` if a worker dies', async () => {
   const { workers, busy, measure, finish, state } = harness();
   measure();
   workers[1]!.die();

@@ -30,7 +30,10 @@ function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): 
   return builder.look(asked);
 }
 
-/** Ignores `dueAt` of messages in flight, because a later reroute overwrites it. */
+/**
+ * A diagram in comparable form: without the arrival time (`dueAt`) of messages in flight, which a later reroute may
+ * change.
+ */
 const told = (diagram: Diagram): unknown => ({
   ...diagram,
   messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),

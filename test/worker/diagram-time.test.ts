@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { stretchesOf } from '../../src/worker/space-time/time.ts';
 
 const SPAN = 1200;
-/** The maximum width of an idle period. */
+/** The maximum drawn width of an idle period in the space-time diagram. */
 const QUIET = 100;
 const PAYMENTS = [
   [500, 600],

@@ -126,7 +126,7 @@ test('opening the event log and inspector does not change the run', () => {
   expect(open.checkpoint.run).toEqual(alone.checkpoint.run);
 });
 
-test('the page reconstructs the event log from deltas after any sequence of seeks', () => {
+test('the main thread reconstructs the event log from deltas after any sequence of seeks', () => {
   const host = watched(runWith('ap'));
   const [sender, receiver] = [new FeedSender(), new FeedReceiver()];
   fc.assert(

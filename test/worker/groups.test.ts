@@ -23,7 +23,7 @@ function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): Gr
   return groupsIn(simulation, fibres);
 }
 
-test('each named cut produces exactly its two named sides', () => {
+test('each predefined partition produces exactly its two named sides', () => {
   for (const named of mumbai.cuts) {
     const groups = groupsOf(mumbai, named.fibres, 'cp');
     expect(groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() }))).toEqual(
@@ -100,7 +100,8 @@ test('under AP, a side is labelled as answering on its own only if its consisten
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // Two of the wallet's three replicas are in the south. Fallbacks count unless the quorum is strict.
+  // The south has two of the three replicas. The north can reach two only through sloppy-quorum fallbacks, so not with
+  // a strict quorum.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -210,8 +211,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two Mumbai racks isolated, only some hosts of the large side have a quorum, so the side gets no
-  // availability label.
+  // With two Mumbai racks cut off, some hosts on the large side have a quorum and some do not, so its `statement` is
+  // 'none'.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -303,7 +304,7 @@ test('a side’s predicted availability matches the simulated payments for every
   );
 });
 
-test('makes no availability claim if the running protocol has an injected bug', () => {
+test('partition sides get no availability label if the running protocol has an injected bug', () => {
   const bug = 'majority-of-reachable';
   const scenarioFor = (mode: 'cp' | 'ap'): Scenario => {
     const main = { ...mumbai.services['main']!, mode, raft: { bug } } as const;

@@ -53,7 +53,8 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // For a plain register, nil is the initial value. For Jepsen's register, nil means no reply.
+    // A read of nil after a write is allowed for Jepsen's register, where nil means unknown, but is a stale read for a
+    // plain register.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });

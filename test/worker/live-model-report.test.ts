@@ -6,7 +6,7 @@ import type { OpenJudge } from '../../src/worker/check/client.ts';
 import { openCheckHarness } from './check-harness.ts';
 import { openAppHarness } from './app-harness.ts';
 
-test('rechecks consistency only after new operations', async () => {
+test('the consistency report is recomputed only after new operations', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { app, until, frame, state } = openAppHarness();

@@ -1,4 +1,4 @@
-/** Long runs share data instead of duplicating it. */
+/** Tests that long runs share data structures instead of duplicating them, to bound memory. */
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/client/client.ts';
@@ -31,7 +31,7 @@ test('received operation records share equal sub-objects without changing their 
   expect(new Set(reads).size).toBe(new Set(reads.map(({ key }) => key)).size);
 });
 
-test('violations and lost writes survive transfer to the page unchanged', () => {
+test('violations and lost writes are transferred from the worker to the main thread unchanged', () => {
   const slice = sliceAt(ms(6000), { ...RUN, mode: 'ap', interventions: [] });
   const arrived = new SliceReceiver().unpack(structuredClone(new SliceSender().pack(slice)));
   expect(Math.min(slice.violations.length, slice.lostWrites.length)).toBeGreaterThan(0);
@@ -39,7 +39,7 @@ test('violations and lost writes survive transfer to the page unchanged', () => 
   expect(arrived.lostWrites).toEqual(slice.lostWrites);
 });
 
-test('after re-simulating the same run, only new operation records are sent to the page', () => {
+test('after re-simulating the same run, only new operation records are sent to the main thread', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   const early = sliceAt(ms(3000));
   receiver.unpack(sender.pack(early, RUN));
@@ -70,7 +70,7 @@ test.runIf(process.env['PROVE'])(
   },
 );
 
-test('the longer the history, the fewer keyframes are kept', () => {
+test('the longer the history, the fewer simulation snapshots (keyframes) are kept for seeking', () => {
   const keptAt = (length: number): number => {
     const at = (now: number) => {
       const copy = { now, events: now * 20_000, operations: { length }, clone: () => copy };

@@ -245,10 +245,10 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('a cut other than the suggested one is accepted if it leaves Asha in the minority', () => {
+  test('a cut other than the suggested one is accepted if it leaves the client Asha on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
-    // Separates Nariman Point and Vashi from the rest.
+    // Separates the Nariman Point and Vashi sites from the rest.
     harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
     harness.until(atStep('parted'));
     playThrough(harness, asks('rule'));
@@ -392,7 +392,7 @@ test(`the guided intro’s claims hold for ${SEEDS} seeds`, () => {
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // Only seeds that elect a leader in the north count as `exact`, which is about three in five.
+  // `exact` counts the seeds with a northern leader and a successful northern payment: about three in five.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

@@ -45,7 +45,10 @@ function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
-/** Checks the other mode's chart line over 60 frames, then asserts that it has reached the playhead. */
+/**
+ * Asserts for 60 frames that the other mode's chart data matches a real run under that mode, and finally that it has
+ * caught up with the playhead.
+ */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
   for (let i = 0; i < 60; i++) {

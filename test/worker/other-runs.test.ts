@@ -16,7 +16,7 @@ function simulated(run: Run, seconds: number): Simulation {
   return simulation;
 }
 
-/** Andheri is cut off from 3 s, and under AP from 5 s. */
+/** A run in which the Andheri site is partitioned at 3 s and the mode switches to AP at 5 s. */
 const early: Run = {
   ...runOf(monsoon, {}, 1),
   settings: [
@@ -51,7 +51,7 @@ it('a metric that names a strategy overrides only the run’s conflicting settin
   expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
 });
 
-it('`last` restricts a metric to recent operations, and `times` multiplies it', () => {
+it('a metric’s `last` option restricts it to recent operations, and its `times` option scales it', () => {
   const simulation = simulated(early, 6);
   const recent = simulation.history.filter(
     ({ invokedAt, outcome }) => outcome !== null && invokedAt >= 4 * SECOND,

@@ -14,7 +14,7 @@ import type { AppHarnessOptions } from './app-harness.ts';
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** With this clock the run is slow enough to prefetch. */
+/** Fake wall time per clock read, chosen to make the run slow enough that other modes are prefetched. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -139,7 +139,8 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test('is never shown without the latest intervention, however late its worker replies', () => {
-    // Try a range of delays, so that one falls between sending the new checkpoint and the worker's reply.
+    // Try a range of delays, so that one hits the gap between sending the intervention to the prefetching worker and
+    // its reply.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
       const { app, state, rest } = harness;
@@ -243,7 +244,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('keeps up with the playhead during playback', () => {
+  test('keeps up with the current time during playback', () => {
     const { app, state, until, choose, begun } = openAtRest();
     app.actions.setSpeed(1);
     app.actions.play(true);

@@ -69,7 +69,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
   return { found: answers[0], total, longest };
 }
 
-test('a search finds a distant event without simulating long between yields', () => {
+test('a search for the next event finds a distant one while yielding regularly', () => {
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
@@ -104,8 +104,8 @@ test('presenter view’s search for the next event ends exactly at its limit, ev
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // One simulation step (`STRIDE`) later a third replica has the value, so a search that overshot its limit would
-  // see a different state.
+  // Confirm that the state changes within one simulation step (`STRIDE`) of `end`, so that a search that overshoots
+  // would fail this test.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

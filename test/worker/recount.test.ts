@@ -18,7 +18,7 @@ function crowded(mode: Mode) {
     settings: SETTINGS,
     interventions: [
       { kind: 'cut', at: CUT_AT, fibres: ISLAND },
-      // Asha moves to the other side and reads there twice.
+      // Client Asha moves to the other side of the partition and reads there twice.
       { kind: 'move', at: CUT_AT + SECOND, client: 'asha', host: 'vashi' },
       ...[1.2, 2.4].map((after) => ({
         kind: 'invoke' as const,

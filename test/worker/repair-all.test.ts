@@ -89,7 +89,7 @@ test('“Repair all” covers a fault injected just before it', () => {
   expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
 });
 
-test('“Repair all” says that there is nothing to repair when only a self-ending storm is active', () => {
+test('“Repair all” reports nothing to repair when the only fault is a storm (packet loss) that expires by itself', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.repairAll();

@@ -6,7 +6,7 @@ import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 
 const FIBRE = 'coast-road';
-/** Asha pays at Nariman Point while the link to Worli has 100% packet loss. */
+/** A run in which client Asha pays at Nariman Point while the link to Worli has 100% packet loss. */
 const run = runOf({
   mode: 'ap',
   interventions: [

@@ -99,7 +99,7 @@ describe('stepping a run frame by frame', () => {
   });
 });
 
-test('the host simulates at most 5 s ahead of the playhead', () => {
+test('the worker simulates at most 5 s ahead of the playback position', () => {
   const host = hostOf(runWith('cp'));
   expect(host.work(Infinity)).toBe(false);
   expect(host.frame(0, 0).outlook.until).toBe(5_000_000);
@@ -126,7 +126,7 @@ test('seeking back reproduces a bit-identical frame', () => {
   }
 });
 
-test('resuming from any keyframe reproduces the same hash', () => {
+test('resuming from any simulation snapshot (keyframe) reproduces the same trace hash', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run, clockOf(NERVOUS_MS));
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
@@ -218,7 +218,7 @@ describe('an intervention', () => {
 });
 
 describe('undo', () => {
-  test('removes interventions one by one at the same playhead, and redo restores them', () => {
+  test('removes interventions one by one at the same playback position, and redo restores them', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     for (let left = OPENING_INTERVENTIONS.length - 1; left >= 0; left--) {
@@ -295,7 +295,7 @@ describe('undo', () => {
   });
 });
 
-test('a new host restores the same state from a checkpoint', () => {
+test('a new `RunHost` restores the same state from a checkpoint', () => {
   const first = hostOf(runWith('ap', []));
   first.frame(1_000_000, Infinity);
   first.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
@@ -321,7 +321,7 @@ describe('run summaries', () => {
     expect(sent.length).toBeGreaterThan(3);
   });
 
-  test('catch up with a paused playhead within 200 ms', () => {
+  test('catch up with the paused playback position within 200 ms', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     host.frame(1_900_000, Infinity);
@@ -337,7 +337,7 @@ describe('run summaries', () => {
   });
 });
 
-test('a paused playhead always gets its exact summary, whatever the frame rate', () => {
+test('when paused, the run summary always matches the exact playback position, whatever the frame rate', () => {
   for (const gap of [16, 90, 200, 250, 500, 990]) {
     let wall = 0;
     const host = hostOf(runWith('cp', []), () => wall);
@@ -386,7 +386,7 @@ test('a client’s balance changes only when it receives a reply', () => {
   ]);
 });
 
-test('a host given a checkpoint with different interventions reaches the same hash as a fresh run', () => {
+test('a `RunHost` given a checkpoint with different interventions reaches the same trace hash as a fresh run', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

@@ -197,7 +197,7 @@ test('every kind of reply survives packing and unpacking unchanged', () => {
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('the packer caps its templates at 20,000 without losing unique records', () => {
+test('the operation record packer caps its shared templates at 20,000 without losing any record', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

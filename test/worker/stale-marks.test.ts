@@ -27,11 +27,11 @@ function behind(mode: Mode, seconds: number) {
   return [places, Object.fromEntries(ages)];
 }
 
-test('under AP, each side of a partition is stale for lack of the other side’s payment', () => {
+test('under AP, each side of a partition is marked stale because it lacks the other side’s payment', () => {
   expect(behind('ap', 3.9)).toEqual([['bkc', 'andheri', 'vashi'], { asha: null, ravi: 1 }]);
   const all = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
   expect(behind('ap', 7)).toEqual([all, { asha: 3, ravi: 3 }]);
-  // Last write wins discarded Asha's payment, so only the balance that she saw is stale.
+  // Last-write-wins discarded client Asha's payment, so only the balance that she saw is stale.
   expect(behind('ap', 20)).toEqual([[], { asha: 16, ravi: null }]);
 });
 

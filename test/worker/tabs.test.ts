@@ -74,7 +74,7 @@ describe('two tabs', () => {
     expect(next.state()).toMatchObject({ run, playhead });
   });
 
-  test('keep one tab’s draft when the other tab runs its own', () => {
+  test('keep one tab’s editor draft when the other tab runs its own draft', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     const [one, other] = [editorOf(first.app), editorOf(second.app)];

@@ -49,7 +49,7 @@ test('stepping seeks to violations and faults and reports the events there', () 
   expect(harness.state().run).toEqual(run);
 });
 
-test('a repair made in the past resumes playback until the replicas converge', () => {
+test('healing a partition at a past time resumes playback until the replicas converge', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -65,7 +65,7 @@ test('a repair made in the past resumes playback until the replicas converge', (
   harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
 });
 
-test('the timeline marks exactly the violations up to the playhead', () => {
+test('the timeline marks exactly the violations up to the playback position', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -129,7 +129,7 @@ test('a branch keeps its name and number when another branch forks from it', () 
   actions.requestTimeline({ kind: 'name', branch: null, name: 'Pause' });
   settle(harness);
   expect(summarize()).toEqual([[1, 'Pause', 2]]);
-  // The named branch gets another intervention, so the next fork shares the part that existed when it was named.
+  // Extend the named branch, then fork from an earlier time in it. The name must stay with the original.
   actions.intervene({ kind: 'crash', host: 'bkc' });
   settle(harness);
   actions.look(5_000_000);
@@ -217,7 +217,7 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // `apart` means that writes can still be lost: sides accepted them and have not yet converged.
+  // `apart` is true while writes can still be lost: the sides accepted them and have not yet converged.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
@@ -347,7 +347,7 @@ test('naming a branch while an intervention is pending loses no branch', () => {
     { id: 2, name: null },
   ];
   expect(harness.state().branches).toMatchObject(named);
-  // The next branch list comes from the worker, so this checks that the worker received the name too.
+  // Fork again, which makes the worker send its own branch list, to check that the worker has the name too.
   actions.look(2_200_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'worli' });

@@ -60,7 +60,7 @@ describe('a fresh playground', () => {
     expect(state().scenario.crowd?.size).toBe(200);
   });
 
-  it('remembers traffic Off for the next scenario in the same tab only', () => {
+  it('remembers that traffic was turned off when another scenario is opened, but only in the same tab', () => {
     const { app, state, until, saved } = playground();
     app.actions.setTraffic('off');
     app.actions.openStage('india');

@@ -16,10 +16,10 @@ describe('a change of quorum settings', () => {
     expect(state().run.interventions).toHaveLength(1);
   });
 
-  it('keeps the playhead and saves the previous run as a branch', () => {
+  it('keeps the playback position and saves the previous run as a branch', () => {
     const { app, state, frames } = freshPlay();
     app.actions.play(false);
-    // The store's playhead updates only a few times a second, so wait for it.
+    // The store's playback position updates only a few times a second, so wait for it.
     frames(20);
     const before = state();
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');

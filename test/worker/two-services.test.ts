@@ -65,7 +65,7 @@ describe('with the focus on the second service', () => {
     expect(write.of).toBe(3);
   });
 
-  test('quorums leave out that service’s outside coordinators', () => {
+  test('quorums exclude that service’s coordinators that store no replica', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
     expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
   });

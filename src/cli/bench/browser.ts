@@ -1,4 +1,4 @@
-/** P2: engine speed in a Chromium worker relative to Node, in interleaved rounds. */
+/** Benchmark P2: engine speed in a Chromium worker relative to Node, in interleaved rounds. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';

@@ -1,6 +1,6 @@
 /**
- * P11: the offline linearizability search against a naive one (Wing & Gong with Lowe's memoization, the tests'
- * oracle), on generated histories and, if available, recorded ones. Also measures the online checker's cost per
+ * Benchmark P11: the offline linearizability search against a naive one (Wing & Gong with Lowe's memoization, the
+ * tests' oracle), on generated histories and, if available, recorded ones. Also measures the online checker's cost per
  * event and its memory growth.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -137,8 +137,8 @@ const WAITING = 1000;
 const HOLDS = 400_000;
 
 /**
- * Measures the online checker's time per event, in units of one pop and push on the event queue (a "hold"), and
- * its heap after a long run relative to a short one.
+ * Measures the online checker's time per event, relative to one pop and push on the event queue, and how much its heap
+ * grows in a long run.
  */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];

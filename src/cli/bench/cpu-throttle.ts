@@ -23,7 +23,7 @@ function signal(processes: readonly number[], name: 'SIGSTOP' | 'SIGCONT'): void
     try {
       process.kill(id, name);
     } catch {
-      // The process has exited because its page just closed.
+      // Ignore the error: the renderer process has exited because its page just closed.
     }
   }
 }

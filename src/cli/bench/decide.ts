@@ -1,4 +1,7 @@
-/** Benchmark P20: `decide` on three cities, beside the same runs made cell by cell with the released `simulate --runs`. */
+/**
+ * Benchmark P20: times `decide` for three cities against the same runs made with the released engine, using one
+ * `simulate --runs` per consistency level and failure.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -10,13 +13,13 @@ import { NO_BASELINE, checkOut } from './baseline.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The released engine has no Paxos. */
+/** The consistency levels that both engines can run. SERIAL needs Paxos, which the released one lacks. */
 const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIAL');
-/** Makes a process print its processor time, with that of its threads, as it ends. */
+/** Script that makes a process print its CPU time, including its threads', on exit. */
 const PRINT_CPU =
   "data:text/javascript,process.on('exit',()=>{const{user,system}=process.cpuUsage();console.error('cpu',user+system)})";
 
-/** Seconds on the wall clock and of processor time, for these commands one after another. */
+/** Runs the commands one after another, and returns their wall-clock and CPU time in seconds. */
 function timed(tree: string, commands: readonly (readonly string[])[]) {
   const began = performance.now();
   let cpu = 0;
@@ -50,7 +53,7 @@ export function decisionSpeed(root: string, runs = DECISION_RUNS): BenchRow {
       }),
     );
     const decide = ['decide', saved('decision.json', decisionText(DEFAULT_DECISION)), ...options];
-    // A command's first start builds it.
+    // The CLI builds itself on first launch, so launch both versions once before timing them.
     for (const tree of [root, folder]) timed(tree, [['simulate', '--help']]);
     const baseline = timed(folder, cells);
     const today = timed(root, [[...decide, '--levels', SHARED_LEVELS.join()]]);

@@ -1,4 +1,4 @@
-/** P1, P3, P5, P10, P12, P14: benchmarks of the whole engine after JIT warm-up. */
+/** Benchmarks P1, P3, P5, P10, P12 and P14, which time the whole engine after JIT warm-up. */
 import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
@@ -9,7 +9,7 @@ import type { BenchRow, RowName } from './rows.ts';
 import { freshRun, runToEnd, saturated } from './saturated.ts';
 
 const ROUNDS = 5;
-/** Detecting a 10% regression despite machine noise takes more rounds. */
+/** Rounds per regression benchmark: enough to detect a 10% slowdown despite machine noise. */
 const GUARD_ROUNDS = 15;
 const HOLDS = 400_000;
 
@@ -21,10 +21,7 @@ function pendingIn(run: Run): number {
 
 type Guard = (engines: readonly Engine[]) => BenchRow;
 
-/**
- * Defines a regression benchmark, whose budget is set by the released engine's result. `engines` is [current,
- * released].
- */
+/** Defines a benchmark that compares the current engine with the released one. `engines` is [current, released]. */
 const guard =
   (name: RowName, measure: Guard) =>
   async (root: string): Promise<BenchRow> => {
@@ -92,8 +89,8 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * Cost of one message in etcd's RawNode under the same load, in pop-push pairs ("holds") of our event queue.
- * Measuring it needs Go; the README describes the method.
+ * Cost of one message in etcd's Raft library under the same load, in units of one pop and push on our event queue.
+ * Measured with Go; see the README.
  */
 const ETCD_HOLDS = 40;
 

@@ -1,5 +1,5 @@
 /**
- * P8: cost of sending a frame from the worker to the page as one transferred buffer, relative to a structured
+ * Benchmark P8: cost of sending a frame from the worker to the page as one transferred buffer, relative to a structured
  * clone of the frame's objects. Uses three runs, as in the comparison view.
  */
 import { MODES, createSimulation } from '../../engine/index.ts';

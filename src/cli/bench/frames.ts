@@ -1,7 +1,6 @@
 /**
- * Benchmark P7: frame times in Chromium while the `mumbai` scenario plays at 1x with heavy traffic and a
- * partition. Measured for one run whose charts also plot a second consistency mode, and for three runs side by
- * side.
+ * Benchmark P7: frame times in Chromium while a scenario with heavy traffic and a partition plays, both alone and as
+ * three runs side by side.
  */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';

@@ -1,6 +1,6 @@
 /**
- * P18: how the cost of `check` grows from 5,000 to 50,000 events for each model, parsing included. Time is CPU
- * time, to reduce noise from other processes. Memory is total heap allocation, which bounds the peak and does not
+ * Benchmark P18: how the cost of `check` grows from 5,000 to 50,000 events for each model, parsing included. Time is
+ * CPU time, to reduce noise from other processes. Memory is total heap allocation, which bounds the peak and does not
  * depend on GC timing.
  */
 import { GCProfiler, getHeapStatistics } from 'node:v8';
@@ -26,8 +26,8 @@ const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' :
  * for other tools' files.
  */
 function textOf(model: JudgedModel, events: number, seed: number): string {
-  // Lose no replies in bank histories: transfers are not unique, so unanswered ones would soon leave the checker
-  // unable to decide.
+  // Generate bank histories without lost replies: with many identical transfers of unknown outcome, the checker could
+  // not reach a verdict.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }

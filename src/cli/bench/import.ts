@@ -1,6 +1,6 @@
 /**
- * Part of P7: checking an imported 20,000-line history runs in a worker and must cause no long task on the main
- * thread.
+ * Part of benchmark P7: checking an imported 20,000-line history runs in a worker and must cause no long task on the
+ * main thread.
  */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';

@@ -1,5 +1,5 @@
 /**
- * P15: end-to-end time of `check` on a long list-append history, with a 1 GB heap. The file imitates Jepsen's
+ * Benchmark P15: end-to-end time of `check` on a long list-append history, with a 1 GB heap. The file imitates Jepsen's
  * output: 20 clients, up to 4 steps per transaction, 256 appends per list.
  */
 import { spawnSync } from 'node:child_process';

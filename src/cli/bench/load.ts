@@ -1,6 +1,6 @@
 /**
- * P9: bytes loaded before the first interaction. Builds and serves the app, opens it in Chromium and sums the gzip
- * -9 size of every requested file.
+ * Benchmark P9: bytes loaded before the first interaction. Builds and serves the app, opens it in Chromium and sums the
+ * gzip -9 size of every requested file.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

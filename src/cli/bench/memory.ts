@@ -1,4 +1,4 @@
-/** P16: heap size of the page and all its workers, after GC, at the end of the longest run. */
+/** Benchmark P16: heap size of the page and all its workers, after GC, at the end of the longest run. */
 import type { CDPSession, Page } from 'playwright';
 import { LIMITS } from '../../engine/index.ts';
 import type { Micros, Mode } from '../../engine/index.ts';
@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * A simulated time shortly before the history gets too long for the page to keep a second worker, which simulates
- * the same run in another consistency mode.
+ * Simulated time at which to measure the heap with both workers alive: soon after it, the page stops the one that
+ * simulates a second consistency mode.
  */
 const BOTH_UNTIL = 130_000_000;
 

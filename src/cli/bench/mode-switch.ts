@@ -55,7 +55,7 @@ class SwitchCase {
 interface SwitchTiming {
   readonly toggleMs: number;
   readonly ms: number;
-  /** Chart updates per second while waiting. */
+  /** Chart updates per second between the click and the paint of the run in the new mode. */
   readonly fills: number;
 }
 

@@ -35,10 +35,7 @@ export function partitioned(run: Run, from: Micros, until: Micros): Run {
   return { ...run, interventions: [...interventions] };
 }
 
-/**
- * Page script that tracks worker activity. `awaited` is the set of workers that post no messages but are busy
- * starting, fetching or building a frame.
- */
+/** Page script that tracks whether the workers are still busy. `awaited` holds those from which a response is due. */
 const TRACK_WORKERS = `window.heardMs = Infinity;
   window.awaited = new Set();
   window.Worker = class extends Worker {

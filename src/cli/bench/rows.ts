@@ -18,8 +18,8 @@ export interface Goal {
 }
 
 /**
- * Budget of each benchmark. P1, P3, P5 and P14 are instead judged against the released engine, measured in the
- * same session; their figure here is that engine's slowest on record.
+ * The performance target of each benchmark. For P1, P3, P5 and P14, which are compared with the released engine
+ * instead, it is that engine's worst recorded result.
  */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),

@@ -1,6 +1,6 @@
 /**
- * P6: time to seek to random points in a run of a million events. Each frame must be bit-identical to the frame
- * from a plain simulation without keyframes.
+ * Benchmark P6: time to seek to random points in a run of a million events. Each frame must be bit-identical to the
+ * frame from a plain simulation without keyframes.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -17,7 +17,7 @@ const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;
 const SEEKS = 200;
-/** With only three rounds, a single garbage collection can decide the result. */
+/** Enough rounds that one garbage collection cannot decide the result, as it can with three. */
 const ROUNDS = 11;
 const OVERHEAD_MAX = 0.1;
 const HEAP_MAX_MB = 150;

@@ -1,6 +1,6 @@
 /**
- * Maps each version of a register to its write and reads (`Cluster`). Read-modify-writes link versions into
- * chains, and walking a chain yields the edges of a violation's proof.
+ * Maps each version of a register to its write and reads (`Cluster`). Each read-modify-write links the version it wrote
+ * to the one it read, forming chains.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
@@ -10,8 +10,8 @@ import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
   /**
-   * Edges proving that `version` took effect: the chain of updates from it to the first version that a client
-   * observed. The start of the chain may already have moved to `retired`.
+   * Edges proving that `version` took effect: the chain of updates that leads from it to a version that a client
+   * observed.
    */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
@@ -27,8 +27,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * The update edges, as far as still in memory, that connect `version` with the versions seen by the chain's
-   * earliest completion (`fVersion`) and latest invocation (`sVersion`).
+   * For a violation's proof: the edges along the update chain `block` that connect `version`, `block.fVersion` and
+   * `block.sVersion`.
    */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);

@@ -11,9 +11,9 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** The single edge from B to A. */
+  /** Why operation A must come after operation B: the single edge from B to A. */
   readonly after: readonly Because[];
-  /** The path from A back to B. */
+  /** Why operation A must come before operation B: the path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
@@ -23,14 +23,14 @@ export interface Explained {
    * the second.
    */
   readonly operations: readonly OperationId[];
-  /** Uses indices into `operations`. Null for a read of an unwritten value, or if no short cycle was found. */
+  /**
+   * The ordering cycle, as indices into `operations`. Null for a read of a value that was never written, or if no short
+   * cycle was found.
+   */
   readonly contradiction: OrderCycle | null;
 }
 
-/**
- * Maximum number of operations to examine when filling in an update chain of which the violation names only the
- * two ends.
- */
+/** Maximum number of operations to examine when explaining a violation. */
 const MOST_MEMBERS = 64;
 
 export function explainViolation(

@@ -113,10 +113,7 @@ export function blockConflict(
   );
 }
 
-/**
- * Reads-from edges to the two operations that bound a chain of updates in time: the first to complete (`fOp`) and
- * the last to be invoked (`sOp`).
- */
+/** Reads-from edges to an update chain's first operation to complete (`fOp`) and last to be invoked (`sOp`). */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -125,8 +122,8 @@ function endsOf(block: Block): EvidenceEdge[] {
 }
 
 /**
- * Violation: a version was returned after it was proven overwritten. The `shown` edges lead to the operations that
- * observed the next version.
+ * Builds the violation for a read of a version already known to be overwritten. `shown` holds the edges proving that
+ * the overwrite took effect.
  */
 export function readOfRetired(
   event: HistoryEvent,
@@ -153,8 +150,8 @@ export function readOfRetired(
 }
 
 /**
- * Violation: any other ordering conflict between two versions. The `shown` edges lead to the operations that
- * observed `other`.
+ * Builds the violation for any other ordering conflict between two versions. `shown` holds the edges proving that
+ * version `other` took effect.
  */
 export function disorder(
   event: HistoryEvent,

@@ -6,9 +6,14 @@ export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For an `overwrite` edge: an operation that came after `from` but read the value written by `to`. */
+  /**
+   * For an edge that orders two writes: the operation that proves the order, by running after `from` yet reading the
+   * value of `to`.
+   */
   readonly reader?: number;
-  /** For an `overwrite` edge: the writer of the value that `from` read and `to` replaced. */
+  /**
+   * For an edge from a read to a later write: the operation that wrote the value which `from` read and `to` overwrote.
+   */
   readonly replaced?: number;
 }
 

@@ -1,7 +1,10 @@
-/** Which model implies which, and which stay available under a partition (Bailis et al., HAT, VLDB 2014). */
+/**
+ * Which consistency model implies which, and which models stay available under a partition (Bailis et al., HAT, VLDB
+ * 2014).
+ */
 import type { Guarantee, Verdict } from './verdict.ts';
 
-/** Topologically sorted, strongest first. */
+/** The consistency models, topologically sorted by implication, strongest first. */
 export const CONSISTENCY_MODELS = [
   'linearizable',
   'sequential',
@@ -38,7 +41,7 @@ export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel
   'causal-convergence': ['weak-causal', 'read-atomic'],
   pram: SESSIONS,
   'weak-causal': [...SESSIONS, 'writes-follow-reads'],
-  // Includes session order, as defined by Biswas & Enea.
+  // Read atomic implies read-your-writes here because it includes session order (Biswas & Enea).
   'read-atomic': ['read-committed', 'read-your-writes'],
   'read-committed': [],
   'read-your-writes': [],
@@ -62,8 +65,7 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // Monotonic atomic view alone is totally available. This model adds session order: a client must see its own
-  // last transaction, which requires a replica that has it.
+  // Read atomic includes session order here, so a client must stay with a replica that has its last transaction.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',

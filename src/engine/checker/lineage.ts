@@ -1,8 +1,7 @@
 /**
- * Version ancestry, built from acknowledged updates and CAS operations, which name the version they saw. Queries
- * take logarithmic time using jump pointers (Myers 1983, "An applicative random-access stack"). A version read
- * before its write is acknowledged starts its own tree, which is attached once the parent is known, or never if
- * the write gets no reply.
+ * Tracks which version descends from which, using the version that each acknowledged update or CAS saw. Ancestor
+ * queries take logarithmic time with jump pointers (Myers 1983, "An applicative random-access stack"). A version whose
+ * parent is not yet known roots a separate tree until its write is acknowledged.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
@@ -21,9 +20,9 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * Head of this node's path. A node's first child continues its path and later children start new ones, so on one
-   * path the deeper node descends from the other. Clones share the mutable `isCarriedOn`; if another clone sets
-   * it, a path ends early, which is harmless.
+   * The top of this node's path, where the tree is split into paths along first children. Within a path the deeper node
+   * descends from the shallower, which speeds up `isAncestorOf`. Cloned checkers share nodes, so one may end another's
+   * path early, which is harmless.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -61,7 +60,7 @@ export class Lineage {
   /** Trees whose root's parent is not yet known: root version to its descendants, parents first. */
   private detached = new Map<VersionId, VersionId[]>();
 
-  /** Records that `version` was derived from `parent`. Later claims about the same version are ignored. */
+  /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */
   link(version: VersionId, parent: VersionId): void {
     const waiting = this.detached.get(version);
     if (!waiting) {

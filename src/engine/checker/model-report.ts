@@ -276,10 +276,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /**
-   * Checks the session guarantees. If `hold` is true they are already known to hold, so only the numbers of
-   * checked reads are needed.
-   */
+  /** Checks the session guarantees. If `hold` says that they are known to hold, only counts the reads that they cover. */
   sessions(
     models: WeakModels,
     hold: boolean,

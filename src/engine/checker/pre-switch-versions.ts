@@ -1,7 +1,6 @@
 /**
- * Tracks versions written before a switch of consistency mode, for a checker that sees only later operations. A
- * partitioned replica may still return such a version, so each is allowed to appear as a late write, once, until a
- * version written after the switch has been observed.
+ * For a checker that starts at a switch of consistency mode: recognises versions written before the switch. The checker
+ * never saw those writes, but a partitioned replica may still return them.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';

@@ -1,8 +1,7 @@
 /**
- * Online linearizability checker for one register with unique written values and read-modify-write (zones.ts has
- * the theory). Flags exactly the first non-linearizable prefix. It retains open operations, unobserved writes and
- * the clusters that can still affect the verdict; other clusters are retired. After a violation it resets and
- * continues with an unknown initial value, taken to be the first older value observed.
+ * Online linearizability checker for one register with unique written values and read-modify-write (zones.ts has the
+ * theory). Reports a violation at the first event that makes it certain, and discards versions that can no longer
+ * affect the verdict. After a violation it restarts with an unknown initial value.
  */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
@@ -30,10 +29,7 @@ export class RegisterChecker {
   private clusters = new VersionChains();
   private blocks = new Map<number, Block>();
   private blockCount = 0;
-  /**
-   * Invocation index of each open read, oldest first. Open writes keep their invocation index in `clusters`
-   * instead.
-   */
+  /** The event index at which each pending read was invoked, oldest first. */
   private reads = new Map<OperationId, number>();
   private retired = new RetiredVersions();
   private epoch = 0;
@@ -126,9 +122,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path for most updates: the update extends the end of a chain and no one has read its version yet. No
-   * operation has been invoked since it completed, so the checks in `observe` and `glue` cannot fail and are
-   * skipped.
+   * Fast path for the usual update, which extends the end of a version chain and whose new version nobody has read yet.
+   * The checks in `observe` and `glue` cannot fail then.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -263,8 +258,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the cluster of a version returned by an operation invoked at `call`. Returns a violation if the
-   * version cannot have been current, or null if both the operation and the version predate the last reset.
+   * Looks up the record (`Cluster`) of a version that an operation returned. Returns a violation if the version cannot
+   * have been current, or null if both predate the checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);

@@ -16,12 +16,12 @@ export interface RetiredVersion {
   readonly failed: boolean;
   /** The next version in the update chain, or null. */
   readonly next: VersionId | null;
-  /** The first operation that returned this version; 0 if only its successor proves it existed. */
+  /** The first operation that returned this version; 0 if none did. */
   readonly fOp: OperationId;
   readonly proof: RetirementProof;
 }
 
-/** Why a version is obsolete: the newer version, its first observer, and two operations that order them. */
+/** Evidence that a version was overwritten: the newer version, and the operations that prove it is newer. */
 export interface RetirementProof {
   readonly newer: VersionId;
   readonly newerOp: OperationId;
@@ -63,7 +63,7 @@ export class RetiredVersions {
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
-  /** Each client's highest version whose proof was discarded. Copy-on-write. */
+  /** For each client, its highest overwritten version whose full record was dropped to save memory. Copy-on-write. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /** Records a retired version. `again` means it may already be listed and should then be replaced. */

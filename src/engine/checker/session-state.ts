@@ -1,6 +1,6 @@
 /**
- * Per-session state for the four session guarantees. For each key and guarantee it holds the lower bounds for
- * later reads: the newest of any comparable versions, so usually just one.
+ * Per-session state for the four session guarantees. For each key and guarantee it holds the versions that later reads
+ * must not be older than. Of two comparable versions only the newer is kept, so there is usually just one.
  */
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
@@ -8,15 +8,18 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 /** A lower bound for a session's reads: a version read or written by this session or one it depends on. */
 export interface Floor {
   readonly version: VersionId;
-  /** The observed write through which the session inherited this bound; null if from its own operation. */
+  /**
+   * The other session's write that this session read, and so inherited this bound from; null if the bound comes from
+   * its own operation.
+   */
   readonly via: VersionId | null;
-  /** Link to an earlier bound that is incomparable with this one. */
+  /** Links to another lower bound on the same key, kept because its version is concurrent with this one. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * Order of one version relative to another. `values` means older according to the clients' replies; `versions`
- * means older according to the servers' version order.
+ * How one version compares with another. Both `values` and `versions` mean older: proven by the clients' replies, or by
+ * the servers' version order.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -34,7 +37,7 @@ export class GuaranteeState {
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /** The latest bound for each key. Bounds are immutable, so clones share them. */
+  /** For each key, the latest lower bound on the versions read. Immutable, so clones share the bounds. */
   private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
@@ -109,10 +112,10 @@ class AccessLog {
 
 export class SessionState {
   accesses = new AccessLog();
-  /** For each client, how many of its accesses this session depends on through observed writes. */
+  /** By client: how many of that client's first reads and writes causally precede this session (a version vector). */
   known: number[] = [];
   readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
-  /** The values of `duties` as an array, because every read is checked against all of them. */
+  /** The per-guarantee states in `duties` as an array, because every read is checked against all of them. */
   readonly allDuties: readonly GuaranteeState[];
 
   constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {

@@ -87,10 +87,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /**
-   * When cloning a simulation, pass the clone's `order` function, because this checker's own still reads the
-   * original simulation.
-   */
+  /** Pass the cloned simulation's `order` function; the default one still reads the original simulation. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();
@@ -132,7 +129,10 @@ export class SessionChecker {
     session.accesses.push(key, version, true);
   }
 
-  /** After a session reads `write`, it inherits the accesses that the write's author had made before it. */
+  /**
+   * When a session reads `write`, everything that its author had read or written before becomes a lower bound for this
+   * session too.
+   */
   private learn(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
     if (write === INITIAL || author === client || client >= this.readers) return;

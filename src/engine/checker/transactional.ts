@@ -16,17 +16,23 @@ import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
-  /** Set if the verdict is unknown because of ambiguous reads instead of an exhausted budget. */
+  /** Set if the verdict is unknown because reads have ambiguous writers, not because the budget ran out. */
   readonly why?: 'undecided';
   /** Non-cycle anomalies first, then cycles, shortest first. */
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** No anomaly rules out `holds`, but the search found no write order that satisfies it. */
+  /**
+   * Set if `holds` is only an upper bound: no anomaly rules that isolation level out, but no valid order was found for
+   * it either.
+   */
   readonly isUnproven?: true;
 }
 
-/** Limits on the effort to locate the first violating event: the history's number of operations, and search steps. */
+/**
+ * The first violating event is located only in histories of up to this many operations, and within `STEPS_TO_DATE`
+ * search steps.
+ */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** Search budget for a weaker isolation level: steps per transaction, plus a base amount. */
@@ -42,7 +48,7 @@ const recordsOf = (
 ) =>
   model === 'list-append' ? new Lists(transactions, init) : new RwRegisters(transactions, init);
 
-/** Checks strict serializability, as Jepsen's tests do. `holds` is the strongest level that remains. */
+/** Checks strict serializability, as Jepsen does. The result's `holds` is the strongest isolation level not ruled out. */
 export function judgeIsolation(
   history: RecordedHistory,
   options: JudgeOptions = {},
@@ -125,7 +131,8 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // With a partial version order, the search may find a violation earlier than the first anomaly.
+  // The dependency graph is incomplete and may have missed an earlier violation, so run the full search on the events
+  // before this one.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

@@ -24,7 +24,7 @@ export interface Cluster {
   next: VersionId | null;
   /** For a CAS, its expected version. The two are chained once the new version is observed. */
   readonly expects: VersionId | null;
-  /** The block's id; 0 if the version is still unobserved and may never have been written. */
+  /** Id of this version's update chain (`Block`); 0 if the version is unobserved and may never have been written. */
   block: number;
   f: number;
   fOp: OperationId;
@@ -37,7 +37,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** The operation that completed at `f`, and the version it observed or wrote. */
+  /** The operation that completed first (at event `f`), and the version it observed or wrote. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;

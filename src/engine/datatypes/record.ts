@@ -27,20 +27,20 @@ export type DisplayValue =
 
 export interface ActionSpec {
   readonly name: string;
-  /** In the order in which the user fills them in. */
+  /** The action's input fields, in the order in which the user fills them in. */
   readonly fields: readonly ActField[];
 }
 
 export interface ActField {
   readonly name: string;
-  /** `place` is a zero-based character index in the displayed text; `key` is another key of the same service. */
+  /** The field's type. `place`: a zero-based character index in a text. `key`: another key of the same service. */
   readonly is: 'text' | 'place' | 'count' | 'key';
 }
 
 export interface ChangeContext {
   /**
-   * The replica making the change, which has seen all its own earlier changes. Under a replicated log, each
-   * leader's term counts as one replica.
+   * The id under which the change is recorded: the replica making it or, under Raft, an id for the leader's term. Each
+   * id has seen all its own earlier changes.
    */
   readonly replica: ReplicaId;
   /** Number of replicas. Absent under a replicated log, which acts for all of them. */
@@ -75,7 +75,7 @@ export interface KindOptions {
 export interface ModeSwitchContext {
   readonly replica: ReplicaId;
   readonly copies: number;
-  /** Time of the switch. Equal on all replicas, so it identifies the switch. */
+  /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
   /** `log`: a replicated log orders all changes. `versions`: each replica answers independently. */
   readonly to: AgreesBy;
@@ -122,7 +122,10 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** A limit that blocked a change. The request counts as failed, unlike one that is declined for insufficient funds. */
+/**
+ * The reason why a limit blocked a change. Such a request ends as `failed`, whereas insufficient funds make it
+ * `declined`.
+ */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -138,10 +141,7 @@ export interface Kind {
   readonly unit?: string;
   /** Actions that clients may request; absent means pay and add. Append only: share links use the indices. */
   readonly acts?: readonly ActionSpec[];
-  /**
-   * For a data type that has no `acts` and records every change: the only requests allowed. A plain write is not
-   * allowed.
-   */
+  /** If set, clients may send only these requests, and no plain writes. */
   readonly only?: readonly ('pay' | 'add')[];
   /** Returns the members of this data type to override, given the scenario's options. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
@@ -152,10 +152,7 @@ export interface Kind {
    * no change.
    */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
-  /**
-   * If set, changes stay queued until the replicated log issues a `batch` action, once per `every`. `first`
-   * returns the oldest queued change.
-   */
+  /** If set, changes are queued and then applied together once per `every`. `first` returns the oldest queued change. */
   readonly batches?: {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
@@ -175,8 +172,8 @@ export interface Kind {
    */
   readonly join?: (a: Content, b: Content) => Content;
   /**
-   * For data types that merge (CRDTs): converts a replica's content when the consistency mode switches, even if
-   * the key was never changed. If absent, changed content carries over as it is.
+   * For a CRDT: converts a replica's content for every key when the consistency mode switches. If absent, content
+   * carries over as it is.
    */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
   /** Variant that keeps concurrent versions as siblings until the next write. */
@@ -195,8 +192,8 @@ export interface Kind {
     first: Content,
   ) => number;
   /**
-   * For a data type that records each change's result: that result, or null while undecided. Such a type tolerates
-   * changes that arrive twice, late or after their undo, and requires a replicated log.
+   * Looks up the stored result of operation `id`; null while undecided. Only data types that deduplicate their own
+   * operations define this, and they require a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
   /**
@@ -256,7 +253,10 @@ export function takenBy(change: Change): number {
 export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 
-/** Overrides for a data type under a `join` option other than `merge`. */
+/**
+ * Overrides of a data type's members that give it another conflict rule, such as keeping siblings. The scenario's
+ * `join` option selects them.
+ */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 
 export type KindOf = (key: Key) => Kind;

@@ -1,11 +1,11 @@
 import type { LoadPoint } from './load.ts';
 
 export interface Ceiling {
-  /** By rate. */
+  /** The load test's measurements, by ascending write rate. */
   readonly points: readonly LoadPoint[];
-  /** The highest rate that held, below all that did not; null if none held. */
+  /** The measurement at the highest write rate that the system sustained; null if it sustained none. */
   readonly top: LoadPoint | null;
-  /** False if the engine's limits came first, so that the ceiling is somewhere above `top`. */
+  /** False if the simulator hit its own limits first, so the maximum throughput is somewhere above `top`. */
   readonly isReached: boolean;
 }
 

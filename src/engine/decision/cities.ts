@@ -1,4 +1,4 @@
-/** The places that a data centre's name is looked up in. */
+/** A known city. Data centre names are matched against these to find their location. */
 
 export interface City {
   readonly name: string;
@@ -6,7 +6,7 @@ export interface City {
   readonly lat: number;
 }
 
-/** Each with its other names, and the cloud regions that are in it. */
+/** Known cities. `others` lists a city's alternative names and the cloud regions located in it. */
 const CITIES: readonly (readonly [name: string, lon: number, lat: number, others?: string])[] = [
   ['Mumbai', 72.8777, 19.076, 'मुंबई,Bombay,ap-south-1,asia-south1,West India,ap-mumbai-1'],
   ['Delhi', 77.209, 28.6139, 'दिल्ली,New Delhi,Delhi NCR,asia-south2'],
@@ -29,14 +29,14 @@ const CITIES: readonly (readonly [name: string, lon: number, lat: number, others
 
 export const CITY_NAMES: readonly string[] = CITIES.map(([name]) => name);
 
-/** Names that differ only in letter case, spaces or hyphens are the same name. */
+/** Normalizes a name for comparison, ignoring letter case, spaces and hyphens. */
 export const foldedName = (name: string): string =>
   name
     .normalize('NFKC')
     .toLowerCase()
     .replace(/[\s_\u200b\u2010-\u2015-]/g, '');
 
-/** Finds `Mumbai`, `ap-south-1` and `Asia Pacific (Mumbai)` alike. */
+/** Looks up a city by name or cloud region, such as `Mumbai`, `ap-south-1` or `Asia Pacific (Mumbai)`. */
 export function cityNamed(name: string): City | undefined {
   const parts = name.split(/[(),/]/).map(foldedName);
   const found = CITIES.find(([own, , , others = '']) =>

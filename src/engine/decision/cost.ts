@@ -1,4 +1,4 @@
-/** Rupees: the real request rates, times the measured outcomes of a request, times a price for each outcome. */
+/** Estimates costs in rupees: real request rates × measured outcomes per request × a price per outcome. */
 import { sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
@@ -11,7 +11,7 @@ export interface OutcomeCosts {
   readonly late: number;
 }
 
-/** What one hour of a cell's failure costs. */
+/** The cost of one hour of the failure in `cell`, which holds one consistency level's results for it. */
 export function hourCostOf(
   { sites, prices, data }: DecisionInput,
   cell: CellSummary,
@@ -37,7 +37,10 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /** The hours a year of a data centre cut off at which it costs the same as the level `against`. */
+  /**
+   * Hours per year of data centre isolation at which this consistency level costs the same as the reference level
+   * (`against`).
+   */
   readonly breakEven: Crossing | null;
 }
 

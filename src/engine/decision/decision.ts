@@ -1,9 +1,9 @@
-/** A decision: the data centres, traffic and data for which a consistency level is to be chosen. */
+/** Input for choosing a consistency level (a "decision"): the user's data centres, traffic and kind of data. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { FailureKind } from '../scenario/failures.ts';
 
-/** The first four are compared unless others are asked for. */
+/** The consistency levels that can be compared. The first four are the default selection. */
 export const DECISION_LEVELS = [
   'RAFT',
   'SERIAL',
@@ -23,20 +23,29 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
-/** Assumed hours a year. The two kinds of partition add up to two or three a month, of ten minutes each. */
+/**
+ * Assumed hours per year of each kind of failure. The two kinds of partition (`off`, `apart`) total 5 hours: two or
+ * three ten-minute incidents a month.
+ */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
 
-/** In rupees, unless the name says otherwise. All are assumed, except `latePenalty`, which RBI sets. */
+/**
+ * Cost model inputs, in rupees unless the name gives another unit. All are assumptions except `latePenalty`, which the
+ * Reserve Bank of India sets.
+ */
 export const DEFAULT_PRICES = {
   margin: 2,
   neverReturnPercent: 50,
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** The share of real traffic on keys as busy as those of the runs. Only such keys lose writes. */
+  /**
+   * Percentage of real traffic that goes to heavily contended keys. Only that part is assumed to lose writes at the
+   * simulated rate.
+   */
   busyKeysPercent: 0.1,
-  /** The share of timed-out payments whose debit is reversed a day late. */
+  /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
   latePenalty: 100,
   machineMonth: 25_000,
@@ -45,7 +54,7 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Each replica and each data centre is a site of the scenario, which has room for 64. */
+  /** Maximum replicas plus data centres: each becomes a site, and a scenario allows 64 sites. */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -53,7 +62,7 @@ export const DECISION_LIMITS = {
   deadlineMin: 10_000,
   deadline: 5 * SECOND,
   keys: 1000,
-  /** With more data centres than this, pairs are run only on request. */
+  /** With more data centres than this, partitions between each pair are simulated only on request. */
   sitesWithPairs: 4,
 } as const;
 
@@ -61,10 +70,10 @@ export const DECISION_LIMITS = {
 export const LOCAL_ROUND_TRIP_MS = 0.5;
 
 export interface DecisionSite {
-  /** Any name. */
+  /** The data centre's name; it need not be a known city. */
   readonly id: string;
   readonly replicas: number;
-  /** Requests a second from its clients; 0 for a site that only holds replicas. */
+  /** Requests per second from this data centre's clients; 0 if it only hosts replicas. */
   readonly rate: number;
 }
 
@@ -72,19 +81,22 @@ export interface DecisionInput {
   readonly data: (typeof DECISION_DATA)[number];
   readonly deadline: Micros;
   readonly sites: readonly DecisionSite[];
-  /** Symmetric, in the order of `sites`. The diagonal is the round trip within a data centre. */
+  /** Symmetric matrix of round-trip times, indexed like `sites`. The diagonal is within one data centre. */
   readonly roundTripsMs: readonly (readonly number[])[];
   readonly levels: readonly DecisionLevel[];
   readonly allPairs: boolean;
-  /** The number of keys in the runs. Absent means that each is asked for every 2 s. */
+  /** Number of keys to simulate. The default is chosen so that each key gets a request about every 2 s. */
   readonly keys?: number;
-  /** One machine on its own serves `rate` requests a second when it is `busyPercent` busy. */
+  /** Machine capacity: a standalone machine serves `rate` requests per second at `busyPercent` utilization. */
   readonly machine: { readonly rate: number; readonly busyPercent: number };
   readonly hours: Readonly<Record<TroubleKind, number>>;
   readonly prices: Prices;
 }
 
-/** A decision as it is written. A round trip may be null (the other direction is known) or left to an estimate. */
+/**
+ * `DecisionInput` as written in a file. A round-trip time may be null if the reverse direction is given, or be left to
+ * be estimated.
+ */
 export interface DecisionFile extends Omit<DecisionInput, 'roundTripsMs'> {
   readonly version: 1;
   readonly kind: 'decision';
@@ -106,23 +118,23 @@ export const DEFAULT_DECISION = {
   ],
   levels: DECISION_LEVELS.slice(0, 4),
   allPairs: false,
-  // 200 µs a message.
+  // This capacity equals a service time of 200 µs per message.
   machine: { rate: 2500, busyPercent: 50 },
   hours: DEFAULT_HOURS,
   prices: DEFAULT_PRICES,
 } satisfies DecisionFile;
 
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
-/** Availability and latency count from here, when elections and failure detection are over. */
+/** Availability and latency are measured from this time, once elections and failure detection are over. */
 export const SETTLED_AT = 8 * SECOND;
 export const GRID_RUN_END = 25 * SECOND;
-/** Seeds from 1 to this give a first look, and to `DECISION_RUNS` the result. */
+/** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */
 export const FIRST_LOOK_RUNS = 4;
 export const DECISION_RUNS = 20;
 
 export const sumBy = <T>(items: readonly T[], value: (item: T, index: number) => number): number =>
   items.reduce((sum, item, index) => sum + value(item, index), 0);
 
-/** The time that a machine works on one message. */
+/** A machine's service time per message, derived from its stated capacity. */
 export const serviceMicrosOf = ({ machine }: DecisionInput): Micros =>
   Math.ceil((machine.busyPercent * SECOND) / 100 / machine.rate);

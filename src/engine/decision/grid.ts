@@ -1,4 +1,4 @@
-/** The grid of level x failure: which runs it needs, and what a cell's runs add up to. */
+/** The grid of consistency levels (rows) by failures (columns): plans each cell's runs and aggregates them. */
 import { nearestRankQuantile } from '../measure/latency.ts';
 import { failuresOf, placesIn } from '../scenario/failures.ts';
 import type { FailureKind } from '../scenario/failures.ts';
@@ -12,14 +12,14 @@ export interface GridColumn {
   /** `none`, `off:SITE`, `apart:SITE:SITE`, `slow` or `storm`. */
   readonly id: string;
   readonly kind: FailureKind;
-  /** Indexes of the data centres that it names. */
+  /** Indices of the data centres that this failure targets. */
   readonly sites: readonly number[];
 }
 
 export interface GridRow {
   readonly level: DecisionLevel;
   readonly run: Run;
-  /** By column. */
+  /** The interventions that inject each failure, indexed by the grid's column. */
   readonly failures: readonly (readonly Intervention[])[];
 }
 
@@ -28,7 +28,7 @@ export interface GridPlan {
   readonly rows: readonly GridRow[];
   readonly columns: readonly GridColumn[];
   readonly leaderSite: number;
-  /** Requests a second and keys in each run. */
+  /** Requests per second and number of keys in each simulated run. */
   readonly rate: number;
   readonly keys: number;
 }
@@ -46,7 +46,7 @@ export function planGrid(decision: DecisionInput): GridPlan {
   const rows = levels.map((level) => {
     const run = levelRun(decision, level, { traffic, keys, readShare: 0.5 });
     const places = placesIn(run.scenario as Scenario);
-    // A slow replica hurts most as the leader or, without one, as a coordinator of the busiest data centre.
+    // Slow down the replica that hurts most: the Raft leader, or else a coordinator in the busiest data centre.
     const slow = places[level === 'RAFT' ? leaderSite : busiest]!.hosts[0];
     const failures = failuresOf(run.scenario as Scenario, FAILURE_SPAN, slow).filter(
       ({ kind }) => hasPairs || kind !== 'apart',
@@ -66,7 +66,10 @@ export const gridTask = (
   seed: number,
 ): GridTask => ({ run: { ...run, seed }, sites: decision.sites.length, failures });
 
-/** Nearest-rank percentiles in ms. Infinity if that request was not answered; null if there were none. */
+/**
+ * Nearest-rank latency percentiles in ms. Infinity if the request at that rank got no reply; null if there were no
+ * requests.
+ */
 export interface Percentiles {
   readonly p50: number | null;
   readonly p99: number | null;
@@ -75,9 +78,9 @@ export interface Percentiles {
 const COUNTS = ['exposed', 'staleReads', 'lostWrites', 'doubledWrites', 'timedOutWrites'] as const;
 type Counts = Pick<SiteFigures, (typeof COUNTS)[number]>;
 
-/** Counts are totals over the runs. */
+/** One data centre's results for one consistency level and failure. Counts are summed over all seeds. */
 export interface SiteSummary extends Counts {
-  /** The requests that availability and latency are of. */
+  /** Number of requests from which availability and latency are computed. */
   readonly requests: number;
   /** Null for a data centre without clients. */
   readonly availability: number | null;
@@ -89,14 +92,17 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /** The data centre with the lowest availability, its availability, and the least and most of any one run. */
+  /**
+   * Index of the least available data centre. `availability` is its availability, and `range` the minimum and maximum
+   * over single runs.
+   */
   readonly worstSite: number;
   readonly availability: number;
   readonly range: readonly [number, number];
-  /** The highest of any data centre. */
+  /** The highest p99 write latency of any data centre, in ms. */
   readonly writeP99: number;
   readonly messagesPerRequest: number;
-  /** Index of the run that shows the most: the most lost writes, or else the lowest availability. */
+  /** Index of the worst run: the one with the most lost writes, or else the lowest availability. */
   readonly worstRun: number;
 }
 
@@ -144,5 +150,5 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   };
 }
 
-/** Every cell of a plan, by row and column. */
+/** The results of a grid, indexed by consistency level (row), then by failure (column). */
 export type GridCells = readonly (readonly CellSummary[])[];

@@ -1,4 +1,7 @@
-/** Finds the most writes a second of which a level answers 99 % in time: it doubles the rate, then bisects. */
+/**
+ * Load test: finds the highest write rate at which a consistency level answers 99% of writes within the deadline, by
+ * doubling the rate and then bisecting.
+ */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -15,29 +18,35 @@ const FIRST_RATE = 30;
 const BISECTIONS = 4;
 const FROM = 3 * SECOND;
 const TO = 7 * SECOND;
-/** How often the queues are looked at. A prime, so that it keeps step with no timer. */
+/** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
-/** A machine this busy explains late answers, even where the engine's limit on clients shortened the deadline. */
+/**
+ * The utilization from which a machine counts as overloaded, so that late replies are blamed on it and not on the
+ * simulator's limits.
+ */
 const SATURATED = 0.8;
 
 export interface LoadPoint {
-  /** Writes a second that were sent, and that were answered in time. */
+  /** Writes sent per second. `answered` is the number per second answered within the deadline. */
   readonly offered: number;
   readonly answered: number;
   readonly holds: boolean;
-  /** Of the answered writes, in ms. */
+  /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;
-  /** The busiest machine: its data centre's index, its number there from 1, and the share of time that it works. */
+  /**
+   * The busiest machine: its data centre's index (`site`), its 1-based number there (`replica`) and its utilization
+   * (`busy`).
+   */
   readonly site: number;
   readonly replica: number;
   readonly busy: number;
 }
 
-/** Null if the rate is beyond the engine's limits. */
+/** Simulates a consistency level at `offered` writes per second. Null if that exceeds the simulator's limits. */
 function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
   const total = sumBy(sites, ({ rate }) => rate);
-  // Few clients with long gaps would send in bursts, so use all that there is room for, evenly over the replicas.
+  // Spread the load over as many clients as allowed: a few clients would send it in bursts.
   const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const spare = room - sumBy(sites, ({ replicas }) => replicas);
   const traffic = sites.map(({ rate, replicas }) => {
@@ -60,7 +69,8 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // A client sends again before its deadline if there are too few. Giving up so early says nothing of the level.
+  // Requests that a client abandoned early in order to send its next one. These timeouts come from simulating too few
+  // clients, not from the system.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

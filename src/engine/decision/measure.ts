@@ -1,6 +1,6 @@
 /**
- * Measures one level and seed under several failures. The figures come from the history and the replicas' last
- * state, because the observers behind `Simulation.measures` would double the cost of a run.
+ * Measures one consistency level and seed under several failures. Uses only the history and the replicas' final state,
+ * because the observers behind `Simulation.measures` would double the cost of a run.
  */
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -18,16 +18,19 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /** Latencies of the requests sent after things have settled and due before the repair; Infinity if unanswered. */
+  /**
+   * Read latencies while the failure lasts, after the system has had time to react (`SETTLED_AT`); Infinity if
+   * unanswered.
+   */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest time from an unanswered request to the next one that was answered. */
   readonly outageMs: number;
-  /** The requests of the whole failure, among which the rest are counted. */
+  /** Number of requests sent during the failure. The counts below are taken from these requests. */
   readonly exposed: number;
   readonly staleReads: number;
   readonly lostWrites: number;
-  /** Writes that succeeded from the same version as another: the same money or stock, spent twice. */
+  /** Double spends: successful writes based on the same version as another successful write. */
   readonly doubledWrites: number;
   readonly timedOutWrites: number;
 }
@@ -42,17 +45,20 @@ export interface RunFigures {
 
 export interface GridTask {
   readonly run: Run;
-  /** How many of the scenario's first sites are data centres. */
+  /** Number of data centres. They come first in the scenario's list of sites. */
   readonly sites: number;
   readonly failures: readonly (readonly Intervention[])[];
 }
 
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
-/** One for all branches, which run one after another. */
+/**
+ * Counts messages and records the version that each write read. `clone` only resets it, which is safe because cloned
+ * simulations run one at a time.
+ */
 class Tally implements Observer {
   messages = 0;
-  /** The version that each replicated write read. The history has it only for acknowledged writes. */
+  /** For each replicated write, the version it read. The history records that only for acknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -69,10 +75,10 @@ class Tally implements Observer {
   }
 }
 
-/** The acknowledged writes from which no replica's last version descends. */
+/** The lost writes: acknowledged writes from which no replica's final version descends. */
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
-  /** By key: writes invoked before this time may be behind a version whose parent is not known. */
+  /** By key: the time before which the surviving version's ancestry is unknown. Earlier writes cannot be proven lost. */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
     for (const { slot } of simulation.replicas) {
@@ -121,7 +127,7 @@ export const latencyMsOf = (one: OperationRecord): number =>
 function figuresOf(simulation: Simulation, tally: Tally, sites: number): RunFigures {
   const { history, scenario } = simulation;
   const merges = Object.values(scenario.services['main']!.keys ?? {}).some(({ join }) => join);
-  // A CRDT is no register: it has no single order to check, and a change does not replace another.
+  // Skip the register checks for a CRDT: its updates have no total order and do not overwrite each other.
   const registers = merges ? [] : history;
   const [staleness, doubled] = [stalenessOf(registers), doubledIn(registers)];
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));

@@ -1,4 +1,4 @@
-/** Chooses a level in three steps: strike out the unsafe, take the most available, and on a tie the quicker. */
+/** Recommends a consistency level: rules out the unsafe ones, picks the most available, and breaks ties by latency. */
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The hours of failure are only assumed, so a level ties with one that is unanswered for less time, unless that is
- * less by more than a fifth and a minute a year. Returns the figure that the other has to beat.
+ * The unavailability that a rival consistency level must get below to count as better: 20% less, minus a minute per
+ * year. Smaller differences are ties, since the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -16,34 +16,42 @@ const toBeat = (hourly: Hourly): Hourly =>
 
 export interface Standing {
   readonly level: DecisionLevel;
-  /** `too-slow`: with no failure, some data centre gets fewer than half of its answers in time. */
+  /**
+   * Why this consistency level was ruled out; null if it was not. `too-slow`: even without a failure, some data centre
+   * gets under half of its replies in time.
+   */
   readonly struck: 'breaks' | 'not-guaranteed' | 'too-slow' | null;
-  /** Totals over all of its runs. */
+  /** Number of runs of this consistency level. The counts below are totals over those runs. */
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;
-  /** The share of requests that the worst data centre does not get answered, and the hours a year that this makes. */
+  /**
+   * Fraction of requests unanswered in the worst data centre, by kind of failure. `downHours` is the resulting downtime
+   * per year.
+   */
   readonly unanswered: Hourly;
   readonly downHours: number;
-  /** With no failure, in the slowest data centre. */
+  /** The p99 write latency of the slowest data centre when there is no failure. */
   readonly writeP99: number;
 }
 
 export interface Recommendation {
-  /** In the order of the rows. */
+  /** Each consistency level's assessment, in the order of the grid's rows. */
   readonly standings: readonly Standing[];
   readonly chosen: Standing | null;
   /** True if latency decided between equally available levels. */
   readonly byLatency: boolean;
-  /** The level that takes over first as the hours of one failure change. */
+  /** The consistency level that would win after the smallest change in one failure's assumed yearly hours. */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
-  /** The most available level that was struck out, if it is more available than the chosen one. */
+  /** The most available consistency level that was ruled out, if it is more available than the chosen one. */
   readonly forgone: Standing | null;
-  /** If none is chosen, the two that come nearest. */
+  /** If no consistency level qualifies, the two with the fewest lost writes and double spends. */
   readonly nearest: readonly Standing[];
 }
 
-/** A payment or a sale reads and then writes, so it needs one order of all of a key's operations. */
+/**
+ * True if `level` is safe for this data. Payments and sales are read-modify-writes, so they need a total order per key.
+ */
 function isGuaranteed({ data, sites }: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return sites.filter(({ rate }) => rate > 0).length === 1;
   return data === 'merges' || level === 'RAFT' || level === 'SERIAL';
@@ -85,7 +93,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // A quicker level needs only to tie.
+      // A rival with lower latency wins ties, so it needs only to tie on availability.
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -1,4 +1,7 @@
-/** Builds the scenario of each level. A data centre is a hub with a rack for each replica; clients sit at the hub. */
+/**
+ * Builds the scenario for each consistency level. A data centre is a hub site, where its clients are, linked to one
+ * rack site per replica.
+ */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
@@ -12,12 +15,12 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 
 const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
-/** The grid's runs have at most this many requests a second for each data centre with clients. */
+/** Cap on simulated requests per second, averaged over the data centres that have clients. */
 const MEAN_RATE_MAX = 10;
-/** A quiet data centre is given this many, so that it has enough requests to count. */
+/** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** A place that is not on the map stands at its edge, in the sea. */
+/** Map position for a data centre that is not on the map: at the map's edge, in the sea. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -28,7 +31,7 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** The data centres as sites, in order, with ids that a scenario accepts and that leave room for a link's. */
+/** Converts the data centres to sites, in order. Ids are made valid, and short enough to join two into a link id. */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -54,7 +57,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // A round trip between two racks crosses a rack's link four times. 0 stands for the engine's own 0.1 ms.
+  // Latency of the link from a replica to its data centre's hub: a quarter of the shortest round trip, which crosses
+  // four such links. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -70,7 +74,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Routes follow `latency`, so equal values keep every link direct. Each class of message takes the true time.
+    // A detour may be faster than the direct link. To keep routes direct, give all links the same `latency`, and put
+    // the real delays in `classes`, which routing ignores.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -92,7 +97,7 @@ function networkOf(decision: DecisionInput) {
   };
 }
 
-/** The index of the data centre from which Raft's mean write is shortest. */
+/** Index of the data centre in which a Raft leader gives the lowest mean write latency. */
 export function leaderSiteOf({ sites, roundTripsMs: trips }: DecisionInput): number {
   const meanFrom = (leader: number): number => {
     const toReplicas = sites
@@ -105,7 +110,7 @@ export function leaderSiteOf({ sites, roundTripsMs: trips }: DecisionInput): num
   return means.indexOf(Math.min(...means));
 }
 
-/** The clients of one data centre. Each waits for one answer at a time, so `gap` must exceed the deadline. */
+/** The clients of one data centre. Each has one request open at a time, so `gap` must exceed the deadline. */
 export interface Traffic {
   readonly clients: number;
   /** Mean time between a client's requests. */
@@ -115,7 +120,10 @@ export interface Traffic {
 export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
-/** A sample of the real traffic, in about the same proportions. Without a service time, outcomes do not depend on its size. */
+/**
+ * Scales the real traffic down, keeping roughly its proportions. These runs model no service time, so the volume does
+ * not affect outcomes.
+ */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
   const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumBy(sites, ({ rate }) => rate));
@@ -145,7 +153,7 @@ function levelSettings(
       raft: { electionTimeoutMin: least, electionTimeoutMax: 2 * least, start },
     };
   }
-  // A coordinator gives up after 2 s, which must not cut a longer deadline short.
+  // A Dynamo coordinator times out after 2 s by default, so raise that if the clients' deadline is longer.
   const dynamo = deadline > 2 * SECOND && { dynamo: { writeTimeout: deadline } };
   const read = level === 'EACH_QUORUM' ? 'LOCAL_QUORUM' : level;
   return { mode: 'tunable', read, write: level, ...dynamo };
@@ -160,7 +168,7 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/** The run of a level with seed 1 and no failure. Its first sites are the decision's, in order. */
+/** Builds a failure-free run of one consistency level, with seed 1. Its first sites are the data centres, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;
@@ -200,7 +208,7 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
     key: keys[0]!,
   }));
   const hosts = hostsAt.flat();
-  // Paxos orders the changes of a key itself, and takes no CRDT.
+  // Use no CRDT at the SERIAL levels: Paxos orders a key's updates itself and does not support CRDTs.
   const merges = data === 'merges' && !(level !== 'RAFT' && isSerial(level));
   const service: ServiceSettings = {
     ...levelSettings(decision, level, hostsAt[leaderSiteOf(decision)]![0]!),

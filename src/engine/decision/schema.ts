@@ -9,7 +9,7 @@ import { DECISION_DATA, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decis
 import { DEFAULT_DECISION as USUAL, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
 import type { DecisionFile } from './decision.ts';
 
-/** An object of numbers, each of which may be left out. */
+/** Schema for an object of optional numbers from `least` to `most`, with defaults from `usual`. */
 const numbers = (usual: Readonly<Record<string, number>>, least: number, most: number) =>
   v.exactOptional(
     v.strictObject(
@@ -46,7 +46,7 @@ const schema = v.strictObject({
   prices: numbers(USUAL.prices, 0, LIMITS.money),
 });
 
-/** Checks each field on its own, and fills in those that were left out. */
+/** Validates each field separately, without cross-field checks, and fills in the defaults. */
 export function parseDecisionFile(data: unknown): Parsed<DecisionFile> {
   const parsed = parseShape(schema, respelled(schema, data));
   return parsed.ok ? passed(parsed.value as unknown as DecisionFile) : parsed;

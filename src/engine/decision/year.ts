@@ -1,4 +1,7 @@
-/** A figure for a whole year, from its rate in calm hours and under each kind of failure. It is linear in the hours. */
+/**
+ * Computes a metric's yearly total from its hourly rate without failures and under each kind of failure. The total is
+ * linear in the hours of failure.
+ */
 import type { FailureKind } from '../scenario/failures.ts';
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
 import type { DecisionInput, TroubleKind } from './decision.ts';
@@ -8,7 +11,10 @@ export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'
 
 export type Hourly = Readonly<Record<FailureKind, number>>;
 
-/** A kind's hours are shared equally among its columns. One that was not run counts as calm. */
+/**
+ * Averages a metric over the grid's columns for each kind of failure. A kind that was not simulated gets the
+ * failure-free value.
+ */
 export function hourlyOf(
   { columns }: GridPlan,
   row: readonly CellSummary[],
@@ -27,14 +33,17 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   hourly.none * HOURS_A_YEAR +
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
-/** The rival's yearly figure is the lower one with `more`, or else fewer, than these hours of the failure. */
+/**
+ * A break-even point: the rival consistency level has the lower yearly total above (if `more`) or below these `hours`
+ * of the failure.
+ */
 export interface Crossing {
   readonly kind: TroubleKind;
   readonly hours: number;
   readonly more: boolean;
 }
 
-/** Null if no number of hours in a year makes the two figures equal. */
+/** The yearly hours of one kind of failure at which two yearly totals are equal; null if there are none. */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

@@ -25,10 +25,7 @@ const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/**
- * A log line that may still grow. Updated in place, since under load that happens at nearly every event; the
- * immutable line is built on read.
- */
+/** A log line into which repeats of its event may still merge. Mutable for speed; the immutable line is built on read. */
 interface Entry {
   /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
   readonly pen: object;
@@ -38,7 +35,10 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** For each operation that the line mentions: its id if the user issued it, else 0. Empty if the user issued none. */
+  /**
+   * The ids of the user-issued operations in this log line, with 0 in place of each generated one. Empty if all are
+   * generated.
+   */
   readonly hands: readonly OperationId[];
   /** The latest occurrence, and the history's event count at that time. */
   happening: Happening;
@@ -109,7 +109,7 @@ export class EventLog implements Observer {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // The cast is safe: the kernel does not know the type of these events, but all of them come from protocols.
+    // The type cast is safe: the kernel treats these events as opaque, but all of them come from protocols.
     this.add(now, slot, note as Happening);
   }
 
@@ -272,8 +272,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * Whether an event may merge into an earlier log line. Without generated traffic, each new quorum round and each
-   * commit gets its own line.
+   * Whether an event may merge into an earlier log line. Quorum rounds and commits get their own lines, unless
+   * generated traffic would flood the log with them.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

@@ -75,7 +75,7 @@ export const OTHER_HAPPENINGS = [
 ] as const satisfies readonly (KernelFact | RunFinding)['kind'][];
 
 export interface LogEvent {
-  /** Line number since the start of the run. */
+  /** This log line's sequence number, counted from the start of the run. */
   readonly serial: number;
   readonly first: Micros;
   readonly last: Micros;
@@ -84,10 +84,7 @@ export interface LogEvent {
   /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
   readonly slot: Slot;
   readonly happening: Happening;
-  /**
-   * For a line that merges repeated events, the values in which they differ: link indices, replica indices within
-   * the service, or run-wide replica indices (slots).
-   */
+  /** If the line merges several events: the indices of all the links or replicas that they concern. */
   readonly all: readonly number[];
   /** The operations that the line mentions, in their state at the time. */
   readonly operations: readonly OperationRecord[];
@@ -154,7 +151,7 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Entries that a replica adds to the log after a mode switch have negative ids.
+  // Do not merge clients' entries with the internal ones (negative ids) that replicas append after a mode switch.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

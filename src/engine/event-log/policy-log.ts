@@ -1,4 +1,4 @@
-/** Keeps every change that a policy made. The event log keeps only its newest lines. */
+/** Records every change of the policy rule active at a replica, since the event log keeps only recent lines. */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
@@ -7,13 +7,13 @@ import type { PolicyNote } from '../protocol/policy/notes.ts';
 export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
   readonly time: Micros;
   readonly slot: Slot;
-  /** Null if the replica did not decide anything: it crashed, or the service switched protocol. */
+  /** The signals that caused the rule change. Null if it was caused by a crash or a protocol switch. */
   readonly seen: PolicyNote['seen'] | null;
 }
 
 export class PolicyLog implements Observer {
   private list = new ChunkedList<PolicyChange>();
-  /** The replicas at which a rule is in force. */
+  /** The replicas at which a policy rule is currently active. */
   private acting = new Set<Slot>();
 
   get changes(): readonly PolicyChange[] {

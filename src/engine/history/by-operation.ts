@@ -21,8 +21,8 @@ const placeOf = (client: number, ordinal: number): number =>
 
 export class ByOperation<T> {
   /**
-   * Tiles indexed by client (offset by 1, because the initial value's client is -1), then by the client's
-   * operation count.
+   * A grid of blocks of entries, by client and then by operation number. Client indices are offset by 1, because the
+   * initial value's is -1.
    */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};

@@ -28,7 +28,7 @@ export type RecordedModel =
    * online check covers them.
    */
   | 'unchecked'
-  /** CRDTs, as earlier releases exported them. */
+  /** The model name that earlier releases used when exporting CRDT histories. */
   | 'merging';
 
 export interface RecordedEvent {

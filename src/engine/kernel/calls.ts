@@ -1,7 +1,6 @@
 /**
- * Calls from a replica to another service, made as a client would. The replica called depends only on the attempt
- * number. Random delays and losses depend only on the client operation, call and attempt, so that every
- * consistency mode sees the same network behaviour.
+ * Sends a replica's calls to another service, as a client would. Their target, delay and loss do not depend on other
+ * traffic, so every consistency mode sees the same network behaviour.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';

@@ -1,17 +1,13 @@
 /**
- * Traces which message led to which. To key random draws, each message already carries the cause of the input that
- * produced it. Those numbers also identify the replica step that sent it and the start of its causal chain, so
- * nothing extra is stored.
+ * Traces which message caused which, for display. Everything is derived from the `cause` id that each message already
+ * carries, so nothing extra is stored.
  */
 import type { OperationId } from '../model.ts';
 import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/**
- * Builds an id for a replica's step (its handling of one input) from its position in its causal chain. The id is
- * unique within a run.
- */
+/** Builds a run-wide unique id for one step of a replica (its handling of one input). */
 const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
@@ -39,8 +35,8 @@ export type ChainOrigin =
 const BOOT = 'boot';
 
 /**
- * Finds the client attempt, timer or boot behind a message's `cause`. Timer causes are hashed, so it tries each
- * name in `timers` on each of the `slots` replicas.
+ * Decodes a message's `cause` id into the client attempt, timer or boot that started it. A timer's name is hashed in
+ * the id, so it is found by trying each of `timers` on each replica.
  */
 export function beginningOf(
   cause: number,

@@ -34,8 +34,8 @@ export interface HostPort {
 }
 
 /**
- * Added to the sequence numbers of messages sent after a disk sync, to distinguish them from those that the same
- * step sent before it.
+ * Offset for the sequence numbers of messages that a replica sends after a disk sync, so that they differ from those it
+ * sent before.
  */
 const AFTER_SYNC = 2 ** 16;
 
@@ -50,7 +50,7 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** Bit mask of the replicas (index modulo 16) that this step has sent messages to. */
+  /** Bit mask of the replicas (index modulo 16) that the current step has sent to: a cheap test for a first message. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -59,7 +59,10 @@ export class Effects implements Out<ProtocolTypes> {
     this.noted = noted;
   }
 
-  /** Starts collecting for a step of `replica`. `afterSync` means it continues a step that waited for the disk. */
+  /**
+   * Starts collecting the effects of a step of `replica`. `afterSync` means it continues a step that waited for the
+   * disk.
+   */
   begin(replica: Replica, reason: Reason, afterSync: boolean): void {
     this.count = 0;
     this.written = 0;

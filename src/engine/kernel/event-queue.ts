@@ -1,7 +1,7 @@
 /**
- * Priority queue of events, ordered by (time, insertion order). A 4-ary heap over typed arrays, keyed by one
- * double: microseconds since `base` times 2^20, plus a sequence number. To keep the key from overflowing, sequence
- * numbers are reassigned when used up, and events more than 2^33 us (2.4 h) after `base` wait in `far`.
+ * Priority queue of events, ordered by (time, insertion order): a 4-ary heap over typed arrays. Both parts are packed
+ * into one double, so sequence numbers are reassigned when they run out, and events over 2.4 h ahead wait in a separate
+ * list.
  */
 import type { Micros } from '../model.ts';
 

@@ -12,7 +12,7 @@ interface Waiting {
   readonly isRequest: boolean;
 }
 
-/** The requests that a full queue has refused, and the time of the latest. */
+/** Number of requests rejected by a full queue, and the time of the latest rejection. */
 export interface Rejections {
   readonly count: number;
   readonly lastAt: Micros;
@@ -20,18 +20,18 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** The bound on all inputs of a queue whose own bound counts only requests. */
+/** Cap on total inputs, for a queue whose configured `bound` counts only requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
   /** Maximum number of waiting inputs, excluding the one in service. */
   private readonly bound: number;
-  /** If true, the bound counts and refuses only requests, so that work which has begun can finish. */
+  /** If true, `bound` limits only new requests, not other messages, so that work in progress can finish. */
   private readonly countsRequests: boolean;
   rejections = NO_REJECTIONS;
-  /** In arrival order; the first is in service. */
+  /** The queued inputs in arrival order; the first is being processed. */
   private waiting: Waiting[] = [];
-  /** Number of requests among them, excluding one in service. */
+  /** Number of requests in `waiting`, excluding one that is being processed. */
   private requests = 0;
   /** Time at which the input in service finishes; Infinity if idle. */
   private endsAt: Micros = Infinity;

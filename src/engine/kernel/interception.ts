@@ -109,8 +109,8 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // No matching message is in flight. Ignore the automatic release at the end of a timed hold, or it could
-    // cancel a later hold of a similar message.
+    // The message is gone. If this is the automatic release that ends a timed hold, ignore it, or it could cancel a
+    // later hold of a similar message.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // Cancel any pending hold for this message.
@@ -185,8 +185,7 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If the message is already queued by a `hold` fault between hosts or by a paused host, move it to this hold's
-    // list.
+    // If a fault or a paused host is already delaying the message, move it to the list of messages that the user holds.
     if (this.takeOut(transit)) this.wait(transit);
   }
 

@@ -122,7 +122,7 @@ export class Kernel implements ClientOut {
     return this.members.queues;
   }
 
-  /** For each host, the requests that its full queue has refused. */
+  /** For each host, the number of requests rejected by its full queue, and the time of the latest. */
   get rejections(): readonly Rejections[] {
     return this.members.rejections;
   }

@@ -56,8 +56,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply for the value that the user chose (`tells`). Checkers compare versions, so it finds a version
-   * with that value: one that a replica holds or, failing that, one that a client has seen.
+   * Builds the reply that the user sends in a replica's place, with the value `tells`. Checkers compare version ids, so
+   * it looks for an existing version with that value.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };

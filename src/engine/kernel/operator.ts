@@ -14,7 +14,10 @@ export const highestEpoch = (replicas: readonly ReplicaView[], service: number):
     ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),
   );
 
-/** Null if the request is not for this replica. */
+/**
+ * Converts a membership change, takeover or leadership transfer to an input for `replica`; null if it does not concern
+ * that replica.
+ */
 export function operatorInput(
   request: OperatorRequest,
   replica: ReplicaId,

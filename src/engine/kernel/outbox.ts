@@ -6,7 +6,7 @@ import type { Transport } from './transport.ts';
 import type { Replica } from './replica.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** Holds no state of its own. Each kernel clone has its own instance, bound to its replicas. */
+/** Sends replicas' messages and replies. Stateless; each kernel clone creates its own. */
 export class Outbox {
   private readonly core: Core;
   private readonly transport: Transport;

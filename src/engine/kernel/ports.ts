@@ -88,12 +88,12 @@ export interface ClientPort {
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
-  /** Called when a request was duplicated, so that one refusal no longer ends the operation. */
+  /** Called when a request was duplicated. A refusal then no longer ends the operation, as the other copy may succeed. */
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
-  /** Sets how many requests a second the waiting room lets in; 0 lifts the limit. */
+  /** Sets how many requests per second the waiting room (an admission queue) lets through; 0 means no limit. */
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
   /** Applies a `move` intervention: the client is now at `place` and sends requests to this replica. */
   move(

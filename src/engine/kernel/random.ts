@@ -47,12 +47,12 @@ export function timerCause(slot: number, timerHash: number, ordinal: number): nu
 }
 
 /**
- * The numbers that the next random draws hash. Kept in a typed array because, passed as arguments, many would be
- * boxed.
+ * The inputs that are hashed into the next random number. A shared typed array, because passing them as arguments would
+ * allocate.
  */
 const key = new Int32Array(6);
 
-/** Sets the key for `keyedDraw`. `KeyedRandom.uniform` takes the same arguments and overwrites the key. */
+/** Sets the inputs that `keyedDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
 export function setKey(a: number, b: number, c: number, cause: number, index: number): void {
   key[0] = a;
   key[1] = b;
@@ -62,7 +62,7 @@ export function setKey(a: number, b: number, c: number, cause: number, index: nu
   key[5] = index;
 }
 
-/** The draw for the current key. `prefix` is the hash of seed, purpose and entity. */
+/** Hashes the inputs given to `setKey` into a random number. `prefix` comes from `KeyedRandom.prefix`. */
 export function keyedDraw(prefix: number): number {
   let h = prefix;
   for (let i = 0; i < 6; i++) h = mixHash(h, key[i]!);
@@ -100,8 +100,8 @@ export class KeyedRandom {
   }
 
   /**
-   * Hashes seed, purpose and entity into the `prefix` argument of `keyedDraw`. Draws made that way are not
-   * reported to `recorder`.
+   * Precomputes the constant part of a random number's hash, for the fast path `keyedDraw`. That path bypasses
+   * `recorder`.
    */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);

@@ -49,7 +49,7 @@ export class Replica implements ReplicaView {
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
-  /** Absolute position of the latest record that must be durable before later effects are sent. */
+  /** Outgoing messages wait until the journal is synced up to this position (which counts truncated records too). */
   gate = 0;
   private announced: readonly Announced[] = [];
   boots = 0;
@@ -141,7 +141,10 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Of the records whose sync the protocol waits for, removes those that are now durable and returns the latest. */
+  /**
+   * Returns the latest newly synced record among those that the protocol asked to be notified of, and stops tracking
+   * the synced ones.
+   */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -188,10 +191,13 @@ export class Replica implements ReplicaView {
     return this.base + this.records.length;
   }
 
-  /** Marks the first `count` records (absolute) as durable, and truncates before a newly synced snapshot. */
+  /**
+   * Marks the first `count` records ever appended as durable. If that newly includes a snapshot, drops the records
+   * before it.
+   */
   sync(count: number): void {
     const before = this.synced;
-    // Never decrease: a sync that began before a mode switch replaced the journal covers none of the new one.
+    // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
     // A periodic sync stays due while records remain unsynced, because this sync may have begun before they were
     // appended.

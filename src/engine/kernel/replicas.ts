@@ -202,8 +202,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // If the slow-disk fault has ended, `beginSync` has just synced the remaining records instantly, so send the
-    // messages that waited for them.
+    // On a disk without latency, `beginSync` completes at once, so send the messages that waited for it too.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -219,7 +218,7 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // If the host was paused, handle its queued messages now, as arrivals at a crashed host.
+    // Messages that were queued while the host was paused now arrive at a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -267,7 +266,7 @@ export class Replicas implements HostPort {
     }
   }
 
-  /** Passes an operator's request to the running replicas that it concerns. One that is down or paused misses it. */
+  /** Delivers a membership or leadership change request to the replicas it concerns. Down or paused ones miss it. */
   instruct(request: OperatorRequest): void {
     const { now: order } = this.core;
     const epoch = highestEpoch(this.all, request.service);

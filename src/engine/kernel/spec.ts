@@ -92,7 +92,7 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /** Index of the link, or of the host for `disk`. 0 for the waiting room's `rate`. */
+      /** The index of the link (for `loss` and `extra`) or of the host (for `disk`); 0 for `rate`. */
       readonly index: number;
       readonly value: number;
     }
@@ -122,7 +122,7 @@ export type ResolvedIntervention =
       readonly kind: 'takeover' | 'transfer';
       readonly at: Micros;
       readonly service: number;
-      /** The replica that is to lead, and the voters afterwards if they are given. */
+      /** The new leader. `members`, if given, are the voters after the change. */
       readonly to: ReplicaId;
       readonly members: readonly ReplicaId[] | null;
       readonly delay: Micros;
@@ -150,8 +150,8 @@ export interface ResolvedAnswerIntervention {
   readonly at: Micros;
   readonly client: ClientId;
   /**
-   * The value that the user returns, in the replica's place, to the client's next read. Null instead fails its
-   * next request of any kind.
+   * The value that the user returns, in the replica's place, to the client's next read. If null, the client's next
+   * request of any kind fails instead.
    */
   readonly tells: number | null;
 }
@@ -170,7 +170,9 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Index among the matching messages currently in flight, in send order. */
   readonly nth: number;
-  /** Set on the release that the kernel schedules to end a hold. `nth` is then the message id. */
+  /**
+   * Set if this is the automatic release at the end of a timed hold. `nth` then holds the id of the message to release.
+   */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;

@@ -33,8 +33,8 @@ export interface StreamPort {
 }
 
 /**
- * One connection's out-of-order messages, as indices into the in-flight table. `missing`: lost, or no longer
- * waiting but not yet delivered. `behind`: waiting for a missing one.
+ * One connection's messages that await in-order delivery, as indices into the in-flight table. Those in `behind` have
+ * arrived, but must wait for those in `missing`.
  */
 interface Gaps {
   readonly missing: readonly number[];
@@ -51,7 +51,7 @@ export type StreamsFor = (core: Core, port: StreamPort) => Streams;
 export class Streams {
   private readonly core: Core;
   private readonly port: StreamPort;
-  /** By connection; only connections with a missing message have an entry. */
+  /** Out-of-order messages by connection. Only connections with a missing message have an entry. */
   private readonly gaps: Map<number, Gaps>;
 
   constructor(core: Core, port: StreamPort, gaps?: ReadonlyMap<number, Gaps>) {

@@ -44,10 +44,7 @@ const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/**
- * Size of the scratch buffer of words to hash, which is empty between Trace calls. Buffering lets one loop hash a
- * whole event, with far less code.
- */
+/** Size of the scratch buffer that collects an event's numbers, so that one loop can hash them all. */
 const WORDS = 128;
 const words = new Int32Array(WORDS);
 
@@ -88,7 +85,8 @@ export class Trace {
     words[end + 4] = this.hashOf(transit.kind);
     end = put(put(end + 5, transit.serves), transit.reason.cause);
     if (carries.length > 0) end = this.putAll(end, carries);
-    // Client messages are hashed in full. For replica messages, top-level numbers are enough.
+    // For the trace hash, use a client message's whole payload, but only the top-level numbers of a message between
+    // replicas.
     if (numbers) end = this.putAll(end, numbers);
     else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
     else end = this.putNumbers(end, payload as Fields);
@@ -177,8 +175,7 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip the CRDT state (`is`) if the value has a hash of its changes (`mark`), since equal hashes imply equal
-      // state.
+      // For a CRDT value, the hash of its changes (`mark`) already identifies its state (`is`), so skip the state.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

@@ -15,7 +15,7 @@ export interface Reason {
    */
   readonly cause: number;
   readonly depth: number;
-  /** The `index` of each message sent in response is derived from this number. */
+  /** Distinguishes messages with the same `cause`. Each message sent in response derives its own index from this one. */
   readonly index: number;
 }
 
@@ -28,7 +28,7 @@ export interface Resent {
   /** Number of retransmission timeouts so far. `runsOutAt` is when the next one fires. */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
-  /** Used instead of the message's `index` to key the retransmitted packet's random delay and loss. */
+  /** Hashed into the retransmitted packet's random delay and loss, so that they differ from the original packet's. */
   readonly weather: number;
 }
 
@@ -146,7 +146,9 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** Key for this message's random delay and loss, distinct within its causal chain. */
+  /**
+   * A number hashed into this message's random delay and loss, so that messages with the same cause get different ones.
+   */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

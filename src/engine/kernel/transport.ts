@@ -107,7 +107,7 @@ export class Transport implements StreamPort {
   }
 
   /**
-   * Records a lost packet as a separate, dropped message, because the message that it carried will be
+   * Reports a lost packet to observers as a dropped copy of `message`, which itself stays in flight to be
    * retransmitted.
    */
   lose(packet: Transit, message: Transit): void {

@@ -28,8 +28,8 @@ const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rac
 type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
 
 /**
- * For each consistency level, 1 if a request succeeds in Mumbai while Delhi is cut off, with three replicas per
- * city.
+ * Expected result per consistency level: 1 if a request succeeds in Mumbai while Delhi is cut off, with three replicas
+ * per city.
  */
 const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,

@@ -33,10 +33,7 @@ export interface Experiment {
   /** The citation. Names and section numbers only, no sentences. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
-  /**
-   * Number of runs when the experiment is run in the browser. Statistics that depend on rare events need more runs
-   * than this.
-   */
+  /** Number of runs in the browser. It may be too few for statistics that depend on rare events. */
   readonly runs: number;
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }

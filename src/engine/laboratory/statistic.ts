@@ -34,7 +34,8 @@ export function estimate(
       return { value, low: value - error, high: value + error, count };
     }
     case 'quantile': {
-      // The number of values below the true quantile is binomial for any distribution.
+      // Distribution-free confidence interval: the number of samples below the true quantile is binomial, which gives a
+      // range of ranks.
       const { share } = statistic;
       const spread = deviations * Math.sqrt(count * share * (1 - share));
       const at = (rank: number): number =>
@@ -43,7 +44,7 @@ export function estimate(
       return {
         value: at(middle),
         low: at(middle - spread),
-        // There is no upper bound if the interval reaches past the largest sample.
+        // The confidence interval has no upper bound if it extends past the largest sample.
         high: middle + spread > count ? Infinity : at(middle + spread + 1),
         count,
       };

@@ -103,8 +103,8 @@ export interface ProofAttempt {
 }
 
 /**
- * Checks every pair of replies that the two replicas could give, in the executions with and without the payment.
- * Balances that are wrong in both are not tried.
+ * For the CAP proof exercise: simulates every plausible pair of replies from the two replicas, both with and without
+ * the payment.
  */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
@@ -118,8 +118,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the reply pairs that keep consistency and availability both with and without the payment. If `hears`,
- * there is no partition, so the second replica may reply differently in the two cases.
+ * For the CAP proof exercise: counts the pairs of replies that are consistent and available whether or not the payment
+ * happened. `hears` means no partition, so the second replica knows which is the case.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

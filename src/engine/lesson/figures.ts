@@ -9,7 +9,7 @@ import type { FigureKind } from './types.ts';
 
 export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
-  /** Id of the client, host or site that the box shows. */
+  /** Id of the client, host or site that this box of the diagram shows. */
   readonly of: string;
   /** Null if no request was made or there is no value to show. */
   readonly value:
@@ -18,14 +18,14 @@ export interface FigureBox {
     | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
-   * How the box is connected to the previous one. `out`: messages pass only from the previous box. `in`: only to
-   * it.
+   * How this diagram box is connected to the previous one. `out`: messages pass only from the previous box. `in`: only
+   * to it.
    */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
 
 export interface BoxRow {
-  /** Set if the row shows a single payment. */
+  /** Set if this row of the diagram shows a single payment. */
   readonly payment?: { readonly client: string; readonly amount: number; readonly at: Micros };
   readonly boxes: readonly FigureBox[];
 }
@@ -33,11 +33,11 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. In a `reached` row, the number of replicas needed instead. */
+  /** The value read or written or, if `did` is `reached`, the number of replicas that the quorum needed. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** The payment's outcome, set only in the last of that payment's rows; otherwise null. */
+  /** The payment's outcome. A payment spans several diagram rows, and this is null in all but the last. */
   readonly outcome: Outcome | null;
 }
 
@@ -111,8 +111,8 @@ function quorums(seen: Observed): FigureData {
   )
     return reach(seen);
   const hosts = hostsOf(seen);
-  // Replay the run with protocol events (notes) recorded: only they say which replicas acknowledged a write, and
-  // lesson runs do not record them.
+  // The diagram needs to know which replicas acknowledged each write. Lesson runs do not record that, so replay the run
+  // with protocol events on.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.acts] },
     { notes: true },
@@ -140,7 +140,7 @@ function quorums(seen: Observed): FigureData {
   return { as: 'grid', hosts, rows: rows.toSorted((a, b) => a.at - b.at) };
 }
 
-/** For each acknowledged payment: the values it read and wrote, and whether the write survived. */
+/** Diagram data: for each acknowledged payment, the values it read and wrote, and whether the write survived. */
 function writes(seen: Observed): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
@@ -181,7 +181,7 @@ function sum(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/** The newest write, and the values on the replicas across the partition. */
+/** Diagram data: the newest write, and the values on the replicas across the partition. */
 function newest(seen: Observed): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
@@ -198,7 +198,7 @@ function newest(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/** One row per run: the path from the payer to the reader, or to the leader if there is no reader. */
+/** Diagram data, one row per run: the path from the paying client to the reading client, or else to the leader. */
 function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };

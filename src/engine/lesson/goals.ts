@@ -17,8 +17,8 @@ export const readingsFor = (exercise: Exercise): readonly string[] => [
 ];
 
 /**
- * True if the goal's conditions hold and no request is pending. Pending requests are allowed if a condition itself
- * tests their number (`waiting`).
+ * True if the goal's conditions hold and no request is pending, unless the goal itself is about pending requests
+ * (`waiting`).
  */
 export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

@@ -49,7 +49,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
     const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    // Add 1 µs, so that each scripted intervention happens just after the displayed time, as a user's would.
+    // Add 1 µs, because an intervention must lie after the simulation's current time.
     const own = (step.acts ?? []).map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
     acts = [...(step.again ? [] : acts), ...own];
     written = { ...written, ...step.run };

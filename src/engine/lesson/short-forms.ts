@@ -136,8 +136,7 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // `broken` counts violations of an invariant. Unlike the general `breaches` metric, it takes any invariant,
-    // covers one service and allows no time to converge.
+    // Counts the violations of invariant `id` in the displayed service, without allowing the replicas time to converge.
     case 'broken':
       return breaches(
         id as InvariantName,

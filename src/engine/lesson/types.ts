@@ -27,8 +27,8 @@ export interface BetOption {
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
   /**
-   * Text key of the explanation if this option is correct. Shown to learners who get no `reply`, since they may be
-   * right for the wrong reason.
+   * Text key of the explanation of why this option is correct. Shown unless the learner gets feedback on a wrong answer
+   * (`reply`).
    */
   readonly why?: string;
 }
@@ -89,8 +89,8 @@ export interface LessonStep {
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
   /**
-   * Changes to the run from this step on. Unless `again` is set, the earlier steps' interventions are replayed in
-   * the changed run.
+   * Overrides of the run's configuration from this step on. Earlier steps' interventions are replayed under them,
+   * unless `again` restarts the run.
    */
   readonly run?: Partial<LessonRun>;
   /**
@@ -116,8 +116,8 @@ export interface LessonStep {
 }
 
 /**
- * Texts by key; `title` is the lesson's name. A metric's name in braces is replaced with its value if the step's
- * `holds` conditions use that metric.
+ * A lesson's texts by key; `title` is its name. `{metric}` in a text shows that metric's value, if the step's
+ * conditions (`holds`) use it.
  */
 export type LessonWords = Readonly<Record<string, string>>;
 

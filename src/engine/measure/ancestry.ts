@@ -46,7 +46,7 @@ export class Ancestry {
     if (!contexts) this.contexts.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
-    // Ancestors of `version` are redundant, but pruning them on every call is too slow.
+    // Drop the versions that `version` descends from only once the list is long; doing so on every call is too slow.
     const news =
       known.length < CONTEXT_PRUNE_SIZE
         ? known
@@ -102,8 +102,8 @@ export class Ancestry {
   }
 
   /**
-   * Visits `version` and its ancestors until `ends` returns true. Skips versions born before `oldest`, which
-   * cannot descend from the ancestor being sought.
+   * Visits `version` and its ancestors until `ends` returns true. To save time, skips versions whose creation order is
+   * below `oldest`.
    */
   private search(
     version: VersionId,

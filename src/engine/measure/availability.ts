@@ -21,8 +21,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * By client: the id of its pending operation. `holding` has `MARK` bits for the availability definitions that
-   * count that operation.
+   * By client: `waiting` is its pending operation, and `holding` a bit mask of the availability metrics that will count
+   * it.
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
@@ -55,8 +55,7 @@ export class AvailabilityMeter {
     const yes = isServed(record);
     add(this.byPlace, record.place, yes);
     const all = this.holding[record.client]!;
-    // If the request reached no live replica, no system could have served it, so no availability definition counts
-    // it, not even sticky availability.
+    // A request that reached no live replica counts towards no availability metric: no system could have served it.
     const marks = (all & MARK.total) === 0 ? 0 : all;
     this.waiting[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.formal;

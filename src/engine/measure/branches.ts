@@ -1,11 +1,11 @@
-/** Tells which replicas are on the branch of a forked log that will survive. */
+/** Determines which replicas are on the surviving branch of a log that has forked (split brain). */
 import type { ReplicaView } from '../kernel/ports.ts';
 
 type Replica = Pick<ReplicaView, 'protocol' | 'state' | 'journal'>;
 
 export const branchOf = (replica: Replica): number => replica.protocol.branches?.rank(replica) ?? 0;
 
-/** Those of one service's replicas that are on the highest-ranking branch. All of them if the log has not forked. */
+/** Filters one service's replicas to those on the highest-ranking log branch; all of them if the log has not forked. */
 export function onSurvivingBranch<R extends Replica>(replicas: readonly R[]): readonly R[] {
   const ranks = replicas.map(branchOf);
   const highest = Math.max(0, ...ranks);

@@ -1,7 +1,6 @@
 /**
- * Finds why a reply missed a version, from the messages that carried it towards the replying replicas. The first
- * matching reason wins. If two updates built on the same version, the later one counts as having missed the
- * earlier.
+ * Finds why a reply missed a write (a cut, a crash, lag and so on), from the fate of the messages that carried the
+ * write. Of two updates of the same version, the later counts as having missed the earlier.
  */
 import type { Violation } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -76,7 +75,7 @@ export class Causes {
   private readonly faultIntervals: FaultIntervals;
   readonly leases: Leases;
   localReads = new LocalReads();
-  /** Names of the services that reply, or once replied, without consensus. */
+  /** Names of the services that reply without consensus (not through Raft), now or earlier in the run. */
   private weak: ReadonlySet<string>;
 
   constructor(
@@ -112,10 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /**
-   * Called on a switch of protocol. At least one of the two protocols is not Raft, so the service may now have
-   * replied without consensus.
-   */
+  /** Called when a service switches protocol. One of the two is not Raft, so stale replies are possible from now on. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -180,7 +176,7 @@ export class Causes {
     const { reader, missed } = readerOf(violation, history, orderOf);
     const write = missed === undefined ? undefined : history.operation(missed);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
-    // A local read may be stale by design, even if the violation blames another operation.
+    // If any operation involved is a local Raft read, which may be stale by design, the violation is not a bug.
     const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
     if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
     const replica = this.leases.answeredBy(reader.id);
@@ -251,15 +247,15 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // A message still undelivered after its arrival time is in its host's queue, so it is processed no earlier
-    // than the reply was sent.
+    // If the message is overdue, it is still in the host's queue, so treat it as arriving no earlier than the reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // A reply is computed before it is sent, so the write may arrive in between and still be missed.
+    // How late the write was: measured from the reply if it arrived after that, otherwise from the start of the read.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
-    // If the write arrived between request and reply, report the midpoint of request and arrival.
+    // The moment to show the user: the reply if the write arrived after it, otherwise a time when the write was still
+    // in flight.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
@@ -284,11 +280,13 @@ export class Causes {
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The reader's own write won, so the missed write arrived after the read phase.
+      // The replica kept the reading operation's own write, so the missed write arrived only after that operation had
+      // read.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No version replaced the write: a fallback replica handed off its hint and replied without it.
+    // No other version won, so this was a fallback replica that had already handed the write off. Find why the write
+    // was out of reach.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -343,16 +341,14 @@ export class Causes {
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // The replica is reachable again but was down too long to get a hint. A hint would have brought it the write,
-    // so blame the missing hint.
+    // Blame a missing hint if the replica is reachable again but had been down too long for a hint to be stored.
     const isBack = !others.some((other) => this.areApart(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // No message was dropped, so report the links that were cut and the replica that had the write but was
-        // unreachable.
+        // If the write was never sent to this replica, name the unreachable replica that had it.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);

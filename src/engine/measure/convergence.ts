@@ -1,11 +1,7 @@
 /**
- * Measures convergence from T*: the last heal, unblock, release, resume or restart, or else 10 s before the end.
- * The target is, per key, the join of all versions and hints held anywhere at T* (for Raft, the highest committed
- * index). The system has converged when every live, unpaused, responsible replica holds the target or something
- * newer, and nothing is cut, blocked or held.
- *
- * Replicas need time to catch up, so this also tracks how long they have made no progress although unhindered (see
- * scenario/settling.ts).
+ * Measures how long replicas take to converge after the last fault ends (or, without one, from 10 s before the end of
+ * the run). They have converged once no fault remains and every live replica has at least the data that existed
+ * anywhere at that starting point. Also tracks how long they have made no progress (see scenario/settling.ts).
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -21,7 +17,7 @@ type Stamp = readonly [number, number];
  * when measuring began.
  */
 type Target = {
-  /** The rank of the log's branch to which `index` refers. */
+  /** If the log has forked, the rank of the branch to which `index` refers. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -65,8 +61,8 @@ export class Convergence {
   }
 
   /**
-   * The time since which lagging replicas have been waiting only for their next repair round, allowing for
-   * messages in flight. Null until measuring begins, or if no replica lags.
+   * The time since which lagging replicas have made no progress, after allowing for messages in flight. Null if none
+   * lags, or before measuring begins.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -193,7 +189,8 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // After a switch to Raft, versions from the old protocol count as lag until they are in the log.
+      // The lag is the number of unapplied log entries, plus any versions from before a switch to Raft that are not in
+      // the log yet.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }
@@ -218,7 +215,7 @@ function targetOf(replicas: readonly ReplicaView[]): Target {
   const stamps = new Map<Key, Stamp>();
   const merged = new Map<Key, VersionVector>();
   let index = 0;
-  // Skip a replica that missed a mode switch: its stamps are not comparable.
+  // Skip a replica that missed a mode switch: its timestamps are not comparable with the others'.
   const sources = onSurvivingBranch(replicas.filter(({ state, outdated }) => state && !outdated));
   for (const { state, protocol } of sources) {
     if (!state) continue;

@@ -18,10 +18,7 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case of two replicas with the same updates and different values. */
   readonly unlike: CrdtMismatch | null;
-  /**
-   * Number of comparisons made: how often a replica reached a set of updates that had been seen before on some
-   * replica.
-   */
+  /** Number of times that two replicas had merged the same updates, so that their values could be compared. */
   readonly compared: number;
   /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;
@@ -32,7 +29,7 @@ interface Observation {
   readonly slot: Slot;
 }
 
-/** Older observations are evicted: replicas reach the same state within seconds of each other. */
+/** Cap on remembered CRDT states. Old ones can be evicted, since replicas reach the same state within seconds. */
 const MAX_OBSERVATIONS = 4096;
 
 export class CrdtConsistencyMeter {
@@ -89,7 +86,7 @@ export class CrdtConsistencyMeter {
       // separately.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
-      // Key by the version vector rather than by `mark`, a hash that may collide within a run.
+      // Identify the set of merged updates by its version vector, not by its hash (`mark`), which may collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const knowing = `${name}/${merged!.join()}`;
       const known = this.observations.get(knowing);

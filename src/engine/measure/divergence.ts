@@ -60,7 +60,7 @@ interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
   readonly versionOf: ReturnType<typeof versionsOn>;
-  /** True if the replica's stamps come from the current protocol and the surviving branch. Others are not comparable. */
+  /** True if the replica's timestamps are comparable: it runs the current protocol, on the surviving log branch. */
   readonly inForce: boolean;
 }
 

@@ -16,7 +16,10 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** If true, also counts payments sent to other services for this service's accounts (keys named `service:…`). */
+  /**
+   * If true, also counts payments on this service's accounts that clients sent through another service, such as a
+   * payment switch.
+   */
   readonly hasFrontServices?: boolean;
   /** @deprecated Like `hasFrontServices`, and adds a `bill` to the measures. */
   readonly isBilled?: boolean;

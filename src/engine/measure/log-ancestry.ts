@@ -21,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Overlapping writes may be logged in either order, so record the ancestor first.
+      // Record the version that this write read first: it may come later in the history, since writes can overlap.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

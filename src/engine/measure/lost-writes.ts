@@ -91,11 +91,12 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator processes a request. `there` is the coordinator if it stores the key, or else the
-   * key's owners.
+   * Called before a coordinator processes a request. `there` lists the replicas whose current version a blind write
+   * would overwrite.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // A retry through a second coordinator adds parents to a version that already exists.
+    // If the write's version already exists, this is a retry through another coordinator, and it may overwrite further
+    // versions.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -207,9 +208,11 @@ export class LostWrites {
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // The history lacks the parent of an unacknowledged logged write, so take it from the replica.
+      // Take the version that this write read from the replica: the history lacks it if the write was never
+      // acknowledged.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // Switching away from Raft applies the log's tail in one step, skipping intermediate versions.
+      // A switch away from Raft applies several log entries in one step, so link the skipped version `seen` to the
+      // previous one.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -260,8 +263,7 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // The write is not lost while a crashed replica has it: after the restart, a payment may build on it before
-      // the newer version arrives.
+      // Not lost yet: a crashed replica has the write, and after it restarts an update may still build on it.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -303,8 +305,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica's version of a key changes. If no other replica has `version` yet, its ancestors are no
-   * longer possibly lost. Possibly lost writes older than every replica's version are rechecked.
+   * Updates the possibly lost writes after a replica stores `version`: clears those it descends from, and queues for
+   * rechecking those older than every replica's version.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -371,7 +373,8 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // If no held version has a later timestamp than the write, report the newest as its replacement.
+    // The version to report as having replaced the write: one with a later timestamp, or else the newest that any
+    // replica holds.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -398,7 +401,7 @@ export class LostWrites {
       );
       if (crashed) return 'crash';
     }
-    // A write that finished before this one began can have won only through clock skew.
+    // If the winning write finished before the lost one began, only clock skew can have made it win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
     // Blame a crash if the winning write was built on a replica that had lost this write in a crash.

@@ -43,7 +43,7 @@ import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/** The cause of any violation in a Raft-only run: Raft rules them out even during a partition. */
+/** The cause given to any violation in a Raft-only run: correct Raft has none, even during a partition. */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
@@ -57,7 +57,7 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Null until `missed` needs to see every operation and message; from then on the same object. */
+  /** Equals `missed` once some service can lose or miss writes; null until then, to save notifying it of every event. */
   private activeMissed: MissedWrites | null;
   /** Null if the scenario has no CRDT keys. */
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -225,7 +225,7 @@ export class Measurer implements Observer {
     this.activeMissed?.invoked(now, slot, request, this.attached(), reached);
   }
 
-  /** A request rejected for overload still reached a live replica, so it lowers formal availability. */
+  /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
     this.availability.received(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
@@ -345,12 +345,12 @@ export class Measurer implements Observer {
     const sinceSwitch = later ? later.push(event) : inAll;
     // If the whole run is linearizable, so is the part since the switch.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Take a violation from either the since-switch or the whole-run checker. Each resets after a violation, so
-    // each may find what the other misses.
+    // Use a violation from either checker (whole run, or since the last protocol switch): each may find one that the
+    // other misses.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
-    // Mutating is safe, as the checker drops the object. A spread would give each copy its own V8 shape.
+    // Add the cause in place: the checker no longer uses the object, and a spread copy is slower in V8.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
     this.series.violated(event.time);

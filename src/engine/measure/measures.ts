@@ -18,22 +18,25 @@ export type CauseKind =
   | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
-  /** For a `cut` that dropped a message (`flight`): index of the link on which it was dropped. */
+  /** For the cause `cut`, if a message (`flight`) was dropped: index of the link on which it was dropped. */
   readonly fibre?: number;
-  /** For a `cut` that dropped no message: indices of the links that were cut at the time. */
+  /** For the cause `cut`, if no message was dropped: indices of the links that were cut at the time. */
   readonly cut?: readonly number[];
-  /** For `cut` with no message sent: a replica that had the version but could not reach the reader's. */
+  /**
+   * For the cause `cut`, if no message was sent: a replica that had the version but could not reach the one that was
+   * read.
+   */
   readonly holder?: ReplicaId;
-  /** For `lag`: how late the version was. */
+  /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
   /**
-   * For a `cut` caused by blocked traffic between two hosts: their indices (from, to). Set instead of `fibre` and
+   * For the cause `cut`, if traffic between two hosts was blocked: their indices (from, to). Set instead of `fibre` and
    * `cut`.
    */
   readonly pair?: HostPair;
-  /** For `lag`: set if the message had arrived but was held back by a fault or waiting at a paused host. */
+  /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
-  /** For `skew` under Raft: a deposed leader served the read because its lease seemed valid. */
+  /** For the cause `skew` under Raft: a deposed leader served the read because its lease seemed valid. */
   readonly lease?: true;
   /** Id of the message that was dropped or late, if any. `sender` is the replica that sent it. */
   readonly flight?: number;
@@ -81,7 +84,7 @@ export interface Period {
 }
 
 export interface SecondSummary {
-  /** Start of the second. */
+  /** Start time of this one-second bucket. */
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
@@ -105,7 +108,7 @@ export interface MeterSample {
    */
   readonly behind: number;
   readonly keys: number;
-  /** `behind` by service name, if the scenario has several services. */
+  /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
   readonly behindByService?: Readonly<Record<string, number>>;
 }
 
@@ -183,7 +186,7 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly byPlace: readonly Availability[];
   /** The run so far, split into periods in which the same sites can reach each other. The last is the current one. */
   readonly periods: readonly Period[];
-  /** The seconds in which an operation ended. The last may be incomplete. */
+  /** Per-second summaries, only for seconds in which an operation ended. The last may be incomplete. */
   readonly seconds: readonly SecondSummary[];
   /** Availability under each formal definition; see README.md. */
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
@@ -209,7 +212,7 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
-  /** The time with several primaries. Absent until a replica has taken over. */
+  /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
   readonly splitBrains?: SplitBrains;
   /** Each operation's `MARK` bits, by position in the history. */
   readonly marks: Uint8Array;
@@ -217,10 +220,7 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** True if all live replicas currently hold the same version of every key. */
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
-  /**
-   * The time since which lagging replicas have been waiting only for their next repair round. Null if no replica
-   * lags, or a fault separates them.
-   */
+  /** The time since which lagging replicas have made no progress. Null if no replica lags, or a fault separates them. */
   readonly stuckSince: Micros | null;
   /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */
   readonly lost?: number;

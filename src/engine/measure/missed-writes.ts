@@ -44,9 +44,9 @@ export class MissedWrites {
   private arriving: Flight | null = null;
   /** By service: the time of its last switch of protocol. */
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
-  /** The writes that no replica's log had any more at a switch of protocol. */
+  /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
   private undone: readonly LostWrite[] = [];
-  /** Null until a replica has taken over. */
+  /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
   splitBrains: SplitBrains | null = null;
 
   constructor(world: World) {
@@ -76,7 +76,7 @@ export class MissedWrites {
     return this.lostWrites.list;
   }
 
-  /** The writes in `lost`, and those that are on an abandoned branch of a log. */
+  /** All lost writes: those in `lost`, plus those rolled back with an abandoned branch of a forked log. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
     if (undone.length + this.undone.length === 0) return this.lost.items;
@@ -108,7 +108,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // A fork explains what a single log rules out, and why a replica lacks a write that was rolled back.
+    // After a log fork, the cause is a rollback if the missed write was rolled back, or if nothing else explains the
+    // violation.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -155,10 +156,11 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft a write's parent is decided later, by the log.
+    // Under Raft, the log order later decides which version a write replaces, so record nothing now.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // A coordinator that does not store the key forwards a blind write, replacing the owners' versions.
+    // Find the replicas whose versions a blind write overwrites: the coordinator if it stores the key, or else the
+    // reachable owners.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -192,8 +194,7 @@ export class MissedWrites {
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
       this.causes.localReads.answered(note.id as OperationId, slot, now);
-    // A hinted handoff is reported only after the step that deleted its hints, so recheck now whether their writes
-    // are lost.
+    // Handing off hints deletes them, which may remove a write's last copy, so recheck whether those writes are lost.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
     const version = note.version as VersionId;
@@ -218,7 +219,7 @@ export class MissedWrites {
     this.settle(now, watched);
   }
 
-  /** Called before the replicas give up their logs. Each hands over its own branch, surviving or not. */
+  /** Called just before a protocol switch. Records as lost the acknowledged writes that are in no replica's log. */
   switching(service: number, watched: LiveRunState): void {
     const since = this.switchedOver.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);

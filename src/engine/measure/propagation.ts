@@ -41,20 +41,16 @@ interface Carried {
 }
 
 /**
- * Compact form of a version's message records, a tenth of the size, for the usual case in which all arrived on
- * time. Per message: sender, receiver and flags in one integer, then `dueAt`, then any fields that the flags
- * announce.
+ * A version's message records packed into integers, a tenth of the size; used when all its messages arrived on time.
+ * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
  */
 type Packed = readonly number[];
 /**
- * Flag in a packed record: the message's id and send time follow. Without it, they are the previous message's id +
- * 1 and send time.
+ * Flag in a packed message record: its id and send time are stored. Otherwise it has the next id and the same time as
+ * the previous message.
  */
 const HAS_ID_AND_TIME = 1;
-/**
- * Flag in a packed record: the receiver kept another version, whose client and ordinal follow (its id is too big
- * for a V8 small integer).
- */
+/** Flag in a packed message record: the receiver kept another version, whose id follows as two small integers. */
 const BEATEN = 2;
 const FLAGS = 4;
 /** Upper bound on the number of replicas. */

@@ -1,4 +1,4 @@
-/** Who is primary or follower of a log, and how far each follower lags. */
+/** Determines which replicas are primaries or followers of a replicated log, and each follower's lag. */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { parentOperation } from '../model.ts';
@@ -8,7 +8,7 @@ import { branchOf } from './branches.ts';
 export interface ReplicationLag {
   /** Committed entries that the follower has not applied. */
   readonly entries: number;
-  /** Time since the oldest of these writes was acknowledged. */
+  /** Time since the oldest write that the follower has not applied was acknowledged. */
   readonly time: Micros;
 }
 
@@ -21,15 +21,18 @@ const leads = ({ state, protocol }: ReplicaView): boolean =>
   state !== undefined && protocol.facts(state).role === 'leader';
 
 /**
- * The leaders of a service that run on different branches of its log; empty unless there are several. Two leaders on
- * one branch are no split brain, since only one of them can commit.
+ * A service's leaders that are on different branches of its forked log; empty unless there are several. Two leaders on
+ * one branch are not a split brain, since only one can commit.
  */
 export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
   const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);
   return new Set(leaders.map(branchOf)).size > 1 ? leaders : [];
 }
 
-/** A replica's lag behind the leader of its branch, reachable or not. Null if it is down, or the branch has none. */
+/**
+ * A replica's lag behind the leader of its log branch, even an unreachable one. Null if the replica is down or there is
+ * no such leader.
+ */
 export function lagOf(
   replica: ReplicaView,
   replicas: readonly ReplicaView[],

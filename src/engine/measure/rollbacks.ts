@@ -1,6 +1,6 @@
 /**
- * Finds the acknowledged writes that the surviving branch of a forked log lacks. They are computed from the present
- * state, because another branch may yet overtake that one and bring them back.
+ * Finds the acknowledged writes missing from the surviving branch of a forked log. Recomputed from the current state,
+ * because another branch may still win and restore them.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -13,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 
 type Service = World['services'][number];
 
-/** Keeps one object for each lost write, so that the worker sends it to the page only once. */
+/** Caches one object per lost write, so that the worker sends it to the main thread only once. */
 const described = new WeakMap<OperationRecord, LostWrite>();
 
 function describe(write: OperationRecord): LostWrite {

@@ -5,7 +5,7 @@
 import type { Micros } from '../model.ts';
 import type { MeterSample, MeterSamples } from './measures.ts';
 
-/** Initial sample interval: twice the finest chart resolution. `SAMPLES_MAX` of them cover a minute. */
+/** Initial sample interval, in microseconds. At this rate `SAMPLES_MAX` samples cover a minute. */
 const FINEST: Micros = 250_000;
 export const SAMPLES_MAX = 240;
 

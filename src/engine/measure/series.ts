@@ -27,7 +27,7 @@ interface OpenSecond {
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];
-  /** The side id of each site. */
+  /** For each site, the id of the side of the partition that it is on. */
   readonly sideOf: readonly number[];
   readonly sides: readonly (Count & { readonly id: number; readonly hasReplicas: boolean })[];
   readonly byPlace: readonly Count[];
@@ -136,7 +136,10 @@ export class SeriesMeter {
     return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
   }
 
-  /** The partition side of the replica that the client asked, or the client's own side if that side has no replica. */
+  /**
+   * The partition side to count an operation under: that of the replica it was sent to, or the client's own if the
+   * client's side has no replica.
+   */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;
     if (sides.length === 1) return sides[0]!;

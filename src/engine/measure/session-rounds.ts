@@ -14,10 +14,13 @@ export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  /** The pending batch. Holds records, not events, which would burden the garbage collector. */
+  /** The operations waiting to be checked. Their events are not kept, to spare the garbage collector. */
   private readonly records: OperationRecord[] = [];
 
-  /** `stamps` orders versions for the checker. `broken` is called for each operation that breaks a guarantee. */
+  /**
+   * `stamps` gives the checker the versions' timestamps. `broken` is called for each operation that violates a
+   * guarantee.
+   */
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
@@ -26,7 +29,8 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // Flush before a stamp changes, so that each reply is checked against the stamps of its time.
+    // Check the pending operations before any version's timestamp changes, so that they are judged by the timestamps
+    // they saw.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

@@ -1,9 +1,9 @@
-/** Adds up, for each service, the time during which it has had several primaries. */
+/** Sums, for each service, the time spent in split brain (several primaries at once). */
 import type { Micros } from '../model.ts';
 import { rivalPrimaries } from './replication.ts';
 import type { LiveRunState, World } from './world.ts';
 
-/** By service name: the length of the past periods, and the start of the present one. */
+/** By service name: the total length of past split-brain periods, and the start of the current one. */
 export type SplitBrains = Readonly<
   Record<string, { readonly past: Micros; readonly since: Micros | null }>
 >;

@@ -4,17 +4,17 @@ import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
 
-/** Offset added to stamps per protocol switch. Larger than any run's duration. */
+/** Offset added to timestamps at each protocol switch. Larger than any run's duration. */
 const ERA = 2 ** 45;
 
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Timestamps by version. Null means that the version has none yet, and a pending session check relies on that. */
+  /** Timestamps by version. Null: none yet, but `beforeChange` must be called before one is set (see `relyOn`). */
   private stamps: ByOperation<Stamp | null>;
-  /** Called before a recorded stamp changes. Not cloned. */
+  /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
-  /** Number of protocol switches so far. Stamps set after a switch are newer than all earlier ones. */
+  /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
   private eras: number;
 
   constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
@@ -22,7 +22,7 @@ export class Stamps {
     this.eras = eras;
   }
 
-  /** Call on a protocol switch, so that later stamps order after all earlier ones. */
+  /** Call on a protocol switch, so that later timestamps order after all earlier ones. */
   beginAnew(): void {
     this.eras++;
   }
@@ -31,7 +31,7 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Ensures that `beforeChange` is called before this version's stamp is next set. */
+  /** Ensures that `beforeChange` is called before this version's timestamp is next set. */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

@@ -30,13 +30,13 @@ export function readerOf(
     return subjectOfOrderConflict(violation, history, orderOf);
   }
   if (second === INITIAL) {
-    // Some operation read the initial value after the returned version had been observed.
+    // The stale operation is the one that read the initial value after version `first` had been observed.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The blamed operation only revealed the version order. The stale one is the operation that read the older
-    // version after the newer had been observed.
+    // The violation's `blame` is not itself stale here; report the operation that read the older version after the
+    // newer was observed.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };

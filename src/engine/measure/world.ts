@@ -28,8 +28,8 @@ export interface World {
   /** By client: the run-wide index of the replica that its requests go to. */
   readonly clientSlots: readonly Slot[];
   /**
-   * True for keys that merge or store each change separately, to which register checks do not apply. Null if the
-   * scenario has no such keys.
+   * Tests whether a key is a CRDT or a ledger of changes, which the register checks skip. Null if the scenario has no
+   * such keys.
    */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */

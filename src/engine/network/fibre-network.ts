@@ -55,7 +55,7 @@ export class FibreNetwork implements Network {
   /** By link: 1 if the routing tables consider it cut. */
   private known: Uint8Array;
   private table: RoutingTable;
-  /** Cache of paths from `table`, indexed like it. Clones share both until the table changes. */
+  /** Cache of paths computed from the routing table, indexed like it. Clones share both until the table changes. */
   private pathCache: (LinkPath | undefined)[];
   /** Cache of fault-free paths, cleared when a link changes. Null if a path needs full planning. */
   private fastPaths: (FastPath | null | undefined)[];
@@ -314,7 +314,8 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // Given a loss, drawn / loss is uniform, so reuse it for the position along the link.
+      // If the message is lost, `drawn / loss` is again uniform in [0, 1), so reuse it to pick where on the link that
+      // happens.
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.position[fibre]!;

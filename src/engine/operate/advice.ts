@@ -1,4 +1,7 @@
-/** Advice is another mode, level or strategy under which the same run went better. Nothing is advised unmeasured. */
+/**
+ * Recommends another mode, consistency level or strategy, but only if re-simulating the run with it gave better
+ * results.
+ */
 import { MODES } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
 import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
@@ -19,7 +22,10 @@ export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
-/** `scenario` is the run's resolved scenario. An alternative may be invalid, as SERIAL is for a CRDT. */
+/**
+ * Lists the alternative configurations to simulate for `run`, given its resolved scenario. Some may be invalid, such as
+ * SERIAL for a CRDT.
+ */
 export function alternativesTo(run: Run, { services, strategies = {}, sites }: Scenario) {
   const { mode: _, ...rest } = run;
   const without = (isDropped: (path: string) => boolean) =>
@@ -59,11 +65,17 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   return all;
 }
 
-/** A smaller gain than this share may be chance. An alternative must also keep this share of the requests. */
+/**
+ * Tolerance when comparing configurations: smaller gains may be chance, and an alternative may finish this fraction
+ * fewer requests.
+ */
 const MARGIN = 0.1;
 const PER_HARM = 2;
 
-/** The alternatives that lessen a harm and break no guarantee, best first. `results` is null for an invalid one. */
+/**
+ * The alternatives that reduce unanswered or inconsistent requests and break no guarantee, best first. An invalid
+ * alternative has null in `results`.
+ */
 export function adviceOf(
   incident: Incident,
   alternatives: readonly Rerun[],

@@ -1,4 +1,4 @@
-/** Evaluates the alerts at every tick of a run, from what its replicas and clients could know at the time. */
+/** Evaluates the monitoring alerts at every `TICK` of a run, using only what replicas and clients could observe then. */
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { Micros } from '../model.ts';
@@ -10,9 +10,12 @@ export interface Alert {
   readonly name: AlertName;
   readonly raised: Micros;
   cleared: Micros | null;
-  /** The signal's highest value while it was raised. */
+  /** The monitored metric's highest value while the alert was firing. */
   peak: number;
-  /** False if no replica that was suspected had a fault. The other alerts measure the harm itself. */
+  /**
+   * False for a false alarm: no suspected replica had a fault. Alerts of other kinds measure real harm, so are always
+   * true.
+   */
   isTrue: boolean;
 }
 
@@ -20,7 +23,7 @@ const tickOf = (time: Micros): number => Math.ceil(time / TICK);
 
 export function alertsOf(watch: Watch, measures: Measures, thresholds: Thresholds): Alert[] {
   const { ticks, simulation, suspicions } = watch;
-  /** By tick: the number of these spans that have begun and not ended. */
+  /** For each tick, counts the `spans` that are open at that tick. */
   const during = (spans: readonly (readonly [from: number, to: number])[]): Int32Array => {
     const counts = new Int32Array(ticks.length);
     for (const [from, to] of spans) {
@@ -39,7 +42,7 @@ export function alertsOf(watch: Watch, measures: Measures, thresholds: Threshold
     );
     return (tick: number): number => part![tick]! / (whole![tick]! || 1);
   };
-  // A suspicion counts for at least one tick, so that a short one is not missed.
+  // A failure detector's suspicion counts for at least one tick, so that a short one is not missed.
   const suspected = (some: typeof suspicions.all): Int32Array =>
     during(
       some.map(({ since, until }) => [

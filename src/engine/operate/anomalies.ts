@@ -1,4 +1,4 @@
-/** Finds the answers that were wrong, and whether a guarantee of the run rules them out. */
+/** Finds the inconsistent replies in a run, and whether each violates a guarantee of the run's configuration. */
 import { MARK } from '../measure/measures.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { OperationId } from '../model.ts';
@@ -14,11 +14,11 @@ import type { Watch } from './watch.ts';
 
 export interface WrongAnswer {
   readonly anomaly: AnswerAnomaly;
-  /** The guarantee that rules it out; null if none does. */
+  /** The guarantee that this anomaly violates; null if the configuration allows it. */
   readonly breaks: string | null;
 }
 
-/** True if the service's settings meet the precondition of this property of its protocol. */
+/** True if the service's protocol guarantees `property` under this run's settings and faults. */
 function declares({ scenario, run }: Simulation, id: string, property: string): boolean {
   const { protocol, given } = SWARM_PROPERTIES.find(({ name }) => name === property)!;
   const service = resolveService(id, scenario.services[id]!);

@@ -1,4 +1,7 @@
-/** Plans the runs of the test battery and of the readiness checklist for any scenario. */
+/**
+ * Plans, for any scenario, the runs of the standard failure tests (the "battery") and the production readiness
+ * checklist.
+ */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
@@ -18,12 +21,12 @@ import type { Calm } from './calm.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
 const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
-/** A run goes on after the repair until its clients would have given up, but for no longer than this. */
+/** After the faults are repaired, a run continues for the longest client deadline, capped at this time. */
 const WAIT_MAX = 180 * SECOND;
 const SPIKE = 10;
 const CRASH_EVERY = 2 * SECOND;
 const RESTART_AFTER = 2 * SECOND;
-/** With fewer requests a second than this, traffic is added. */
+/** If a scenario has fewer requests per second than this, traffic is added for the failure tests. */
 const RATE_MIN = 2;
 const CROWD = 12;
 const PHONES_MAX = 4;
@@ -37,7 +40,10 @@ function rateOf({ clients }: Scenario, at: Micros): number {
   return rates.reduce((a, b) => a + b, 0);
 }
 
-/** Adds the scenario's background clients if it has any, or else a request a second from some of its phones. */
+/**
+ * Adds traffic if there is too little: more background clients if the scenario has them, or else a request per second
+ * from some manual clients.
+ */
 function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
@@ -56,7 +62,10 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   return { scenario, run: { ...run, interventions } };
 }
 
-/** The same run with `times` the requests: more clients, or else shorter gaps. Null past the limits. */
+/**
+ * Multiplies the run's request rate by `times`, with more clients or else shorter gaps. Null if that exceeds the
+ * simulator's limits.
+ */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
   if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
@@ -79,7 +88,10 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   );
 }
 
-/** The host that leads the first service with clients at this time; its first host if it has no leader. */
+/**
+ * The leader's host at time `at` in the first service that has clients, or that service's first host if it has no
+ * leader.
+ */
 function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
   const simulation = createSimulation(run, { measured: false });
   simulation.runUntil(at - 1);
@@ -94,7 +106,10 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   };
 }
 
-/** The first place, and its neighbours for as long as they hold no more than half of `peers`. */
+/**
+ * Picks data centres for the minority side of a partition: the first of `places`, plus its neighbours as long as they
+ * hold at most half of the hosts in `peers`.
+ */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = ({ sites }: Place): boolean => {
@@ -147,7 +162,7 @@ export function planBattery(given: Run): BatteryPlan {
   const all = placesIn(scenario);
   const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
   const places = [home, ...all.filter((place) => place !== home)];
-  // The replicas of the leader's service.
+  // The hosts of the service that the leader belongs to.
   const { hosts: peers } = Object.values(scenario.services).find(
     ({ hosts }) => hosts.includes(leader.host) && (hosts.length > 1 || !leader.leads),
   )!;
@@ -162,7 +177,10 @@ export function planBattery(given: Run): BatteryPlan {
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
-  /** Null stands for a run that needs no fault. An empty list is a failure that does not fit the scenario. */
+  /**
+   * Adds a test case. `faults` is null if it needs none; an empty list means the failure does not apply, so the case is
+   * skipped.
+   */
   const add = (
     test: BatteryCase['test'],
     about: readonly string[],
@@ -184,7 +202,7 @@ export function planBattery(given: Run): BatteryPlan {
     add('partial-partition', ids([home, other]), apart(home, other, span));
     add('one-way', ids([home, other]), apart(home, other, span, true));
   }
-  // Another service hears the calls, but its answers are lost.
+  // One-way partition: another service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
   add('cascade', majority, crashes(majority, from, every, to));
@@ -192,7 +210,7 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Without a service time no load can slow a host down, so a load test would pass whatever the system.
+  // Without a service time, load cannot slow a host down, so a load test would always pass.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

@@ -14,13 +14,16 @@ import { Watch } from './watch.ts';
 
 interface Trial {
   readonly seed: number;
-  /** Each is about one link or one host, so that their number is the size of the trial. */
+  /** Each fault affects one link or one host, so their count measures the size of the counterexample. */
   readonly faults: readonly Fault[];
   readonly requests: readonly Intervention[];
 }
 
 const GRAIN: Micros = 100_000;
-/** Faults begin after the first election, and the run goes on after the last repair, so that replicas can merge. */
+/**
+ * Fault timing. Faults start after the first election, and the run outlasts the last repair so that replicas can
+ * converge.
+ */
 const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
 const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
@@ -50,7 +53,10 @@ function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario)
 const between = (dice: Dice, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
-/** Stopping a client's own host would silence it trivially, so an outage is sought in links alone. */
+/**
+ * Generates random faults. A search for an outage uses only link faults, since stopping a client's own host is a
+ * trivial outage.
+ */
 function drawFaults(
   dice: Dice,
   scenario: Scenario,
@@ -92,10 +98,13 @@ function drawFaults(
   return [...faults.values()];
 }
 
-/** How often a phone asks while an outage is sought. */
+/** Interval between a client's requests when searching for an outage. */
 const RETRY = 5 * GRAIN;
 
-/** Several phones that share a key ask at the same moments. For an outage, any phones do. */
+/**
+ * Generates simultaneous requests from user-driven clients: on the same key to provoke a conflict, or on any key when
+ * looking for an outage.
+ */
 function drawRequests(
   dice: Dice,
   scenario: Scenario,
@@ -110,7 +119,7 @@ function drawRequests(
   );
   const phones = sharing.length > PHONES_MAX ? dice.some(sharing).slice(0, PHONES_MAX) : sharing;
   const soon = (most: number): Micros => (GRAIN / 10) * dice.between(1, most);
-  // Protocols are most delicate just after a fault has begun, and around its repair.
+  // Protocols are most vulnerable just after a fault begins and around its repair, so send requests then.
   const times =
     goal === 'outage'
       ? Array.from(
@@ -195,7 +204,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   return trial;
 }
 
-/** Yields after each random run. Once a run has reached the goal, only runs with fewer faults are drawn. */
+/** Searches random runs, yielding after each. Once one reaches the goal, only runs with fewer faults are generated. */
 export function* searchForBreak({
   run: given,
   goal,
@@ -203,7 +212,7 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // The phones make a smaller example than a crowd, if two of them can meet on a key.
+  // If two manual clients share a key, turn off the background clients to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

@@ -1,4 +1,4 @@
-/** Prepares a run for generated faults: takes its own faults out, and makes requests for clients without a workload. */
+/** Prepares a run for fault injection: removes its own faults, and builds requests for clients without a workload. */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
@@ -11,7 +11,7 @@ export interface Calm {
   readonly scenario: Scenario;
 }
 
-/** Null if the settings make the run invalid. */
+/** Applies `settings` to the run and resolves its scenario. Null if they make the run invalid. */
 export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | null {
   const others = run.settings.filter(({ path }) => settings.every((one) => one.path !== path));
   const changed = { ...run, settings: [...others, ...settings] };
@@ -19,7 +19,7 @@ export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | nul
   return scenario.ok ? { run: changed, scenario: scenario.value } : null;
 }
 
-/** The run on a copy of its scenario with these fields replaced. Null if that is invalid. */
+/** Returns the run with these scenario fields replaced; null if the result is invalid. */
 export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
   const scenario = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   return resolvedWith({ ...run, scenario: { ...scenario, ...fields } }, []);
@@ -27,7 +27,10 @@ export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
 
 const OFF_MAX = 32;
 
-/** The run without interventions, and with only the requests of its timeline. Throws if the run is invalid. */
+/**
+ * Returns a fault-free copy of the run: no interventions, and only the client requests of its timeline. Throws if the
+ * run is invalid.
+ */
 export function calmOf(given: Run): Calm {
   const run = { ...given, interventions: [] };
   const written = writtenScenario(run);
@@ -36,18 +39,22 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // Settings keep the link short and the system's page, but a run has room for only so many.
+  // Turn each fault off with a setting if the limit on settings allows. Unlike editing the scenario, that keeps the
+  // share link short.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
   return withFields({ ...run, settings }, { timeline: disabled })!;
 }
 
-/** The clients that act only when they are told to. */
+/** The manual clients ("phones"): those without a workload, which send requests only when instructed. */
 export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
-/** A read of the phone's key, or the smallest write that its kind of data takes, if it takes any. */
+/**
+ * Builds a manual client's request: a read of its key or, if `isWrite`, the smallest write that its data type supports,
+ * if any.
+ */
 export function phoneRequestOf(
   scenario: Scenario,
   { id: client, key = '', service: name, onlyReads }: ClientSettings,
@@ -81,7 +88,10 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/** A second before the first workload begins, in whole seconds, so that generated faults meet traffic. */
+/**
+ * The time from which to schedule generated faults so that they overlap traffic: a whole second, shortly before the
+ * first workload starts.
+ */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

@@ -1,6 +1,9 @@
 import type { Intervention } from '../scenario/types.ts';
 
-/** The classes of an incident report, in the order in which they are tried. README.md defines them. */
+/**
+ * The categories of failed or inconsistent requests in an incident report, in order of precedence. README.md defines
+ * them.
+ */
 export const INCIDENT_CLASSES = [
   'bug',
   'outage',
@@ -12,7 +15,7 @@ export const INCIDENT_CLASSES = [
 ] as const;
 export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
 
-/** Why a request went unanswered, and the class that follows from it. */
+/** Maps each reason for an unanswered request to its category in the incident report. */
 export const UNANSWERED = {
   'replica-down': 'outage',
   'replica-unreachable': 'outage',
@@ -34,13 +37,16 @@ export const UNANSWERED = {
 } as const satisfies Record<string, IncidentClass>;
 export type UnansweredReason = keyof typeof UNANSWERED;
 
-/** What was wrong with an answer. It is a bug if a guarantee rules it out, and else the price of availability. */
+/**
+ * The kind of inconsistency in a reply. It is a bug if a guarantee forbids it, and otherwise an accepted cost of
+ * availability.
+ */
 export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
 
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
 
-/** Sets the loss or delay of a link, or the delay of a disk. */
+/** True if the intervention sets a link's loss or delay, or a disk's delay. */
 const isCondition = (one: Intervention): one is Extract<Intervention, { kind: 'set' }> =>
   one.kind === 'set' && /^(fibres|hosts)\./.test(one.path);
 

@@ -1,4 +1,7 @@
-/** The true state of the network and the replicas over time, against which suspicions and refusals are judged. */
+/**
+ * Records the true state of the network and replicas over time, to judge whether failure suspicions and refusals were
+ * justified.
+ */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { ReplicaReachability } from '../measure/reachability.ts';
@@ -11,7 +14,7 @@ export interface Epoch {
   readonly since: Micros;
   /** By site: its connected component. */
   readonly components: readonly number[];
-  /** By slot: whether the replica is up and not paused. */
+  /** By run-wide replica index: whether the replica is up and not paused. */
   readonly live: readonly boolean[];
   readonly parted: readonly HostPair[];
   /** The leaders that can reach a majority. */

@@ -1,4 +1,7 @@
-/** When each fault was noticed: by the first suspicion or alert that the fault can explain. */
+/**
+ * Finds when each fault was detected: at the first alert, or suspicion by a failure detector, that it could have
+ * caused.
+ */
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
@@ -22,7 +25,7 @@ const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>>
   skew: ['skew'],
 };
 
-/** Requests fail for these reasons without any fault too. */
+/** Reasons for which requests can fail even without a fault, so they do not count as detecting one. */
 const WITHOUT_FAULT = new Set<UnansweredReason>(['contention', 'limit', 'mode-switch', 'unknown']);
 
 function explains(watch: Watch, measures: Measures, fault: Intervention, alert: Alert): boolean {
@@ -32,9 +35,10 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
     );
-  // Suspicions are judged one by one, and a wrong clock stops no message.
+  // Suspicions are matched to faults elsewhere. Clock skew drops no messages, so it cannot have caused the alerts
+  // below.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
-  // Lag is sampled each second, so it may date from the sample before the fault.
+  // Blame the fault if the lag began after it, allowing 1 s of slack because lag is sampled once a second.
   if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
   return watch.simulation.history.some((one) => {
@@ -44,7 +48,7 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
   });
 }
 
-/** Null if nothing that the fault explains showed before `until`. */
+/** The time of the first alert or suspicion that the fault explains; null if there is none before `until`. */
 export function firstSignOf(
   watch: Watch,
   measures: Measures,

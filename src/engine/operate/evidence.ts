@@ -1,4 +1,4 @@
-/** What happened to the messages of each request and of each service. */
+/** Records what happened to the messages of each request and service, to explain unanswered requests. */
 import type { Flight, Observer, Slot } from '../kernel/ports.ts';
 import { parentOperation } from '../model.ts';
 import type { Micros, OperationId, Request } from '../model.ts';
@@ -12,7 +12,7 @@ import type { Connectivity } from './connectivity.ts';
 export type Mishap = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 
 export interface RequestEvidence {
-  /** The last moment at which a message for it was under way, or a replica answered it. */
+  /** The last time at which a message for this request was in flight, or a replica answered the request. */
   activeUntil: Micros;
   readonly mishaps: Set<Mishap>;
   /** Calls to other services: the calling replica, and the one called. */
@@ -22,7 +22,10 @@ export interface RequestEvidence {
 export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /** By service and mishap: its times, ascending. Heartbeats and batched entries serve no single request. */
+  /**
+   * Ascending times of message problems, by service and `Mishap`. Kept per service because heartbeats and batched
+   * entries belong to no single request.
+   */
   private readonly times = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {
@@ -41,7 +44,7 @@ export class Evidence implements Observer {
     return known;
   }
 
-  /** True if any message of the service met this mishap between these times. */
+  /** True if any message of the service had this problem between `from` and `to`. */
   befell(service: number, mishap: Mishap, from: Micros, to: Micros): boolean {
     const times = this.times.get(`${service} ${mishap}`) ?? [];
     return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;

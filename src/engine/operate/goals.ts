@@ -1,4 +1,4 @@
-/** The questions and answers of the search in break.ts. */
+/** Input and result types of the search for the fewest faults that break a system (break.ts). */
 import type { Micros } from '../model.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Incident, TimedRun } from './incident.ts';
@@ -6,7 +6,7 @@ import type { Incident, TimedRun } from './incident.ts';
 export const GOALS = ['violation', 'lost-write', 'outage'] as const;
 export type BreakGoal = (typeof GOALS)[number];
 
-/** An outage must last this long, so that an ordinary failover is none. */
+/** Minimum duration of an outage, long enough that an ordinary failover does not count. */
 export const OUTAGE: Micros = 3_000_000;
 export const BREAK_RUNS = 200;
 
@@ -14,11 +14,11 @@ export interface BreakQuestion {
   readonly run: Run;
   readonly goal: BreakGoal;
   readonly runs: number;
-  /** The first seed. */
+  /** The first seed that the search tries. */
   readonly from?: number;
 }
 
-/** A link that is cut, or a host that is crashed, paused, or blocked from hearing the others. */
+/** A cut link, or a host that is crashed, paused, or blocked from receiving the other hosts' messages. */
 export interface Fault {
   readonly kind: 'cut' | 'crash' | 'pause' | 'block';
   readonly target: string;
@@ -27,7 +27,7 @@ export interface Fault {
 }
 
 export interface Finding extends TimedRun {
-  /** The moment that shows it best on the map. */
+  /** The simulated time at which the map best shows the failure that was found. */
   readonly moment: Micros;
   readonly faults: readonly Fault[];
   /** The number of requests that the search added to the scenario's own traffic. */
@@ -37,9 +37,9 @@ export interface Finding extends TimedRun {
 
 export interface BreakProgress {
   readonly tried: number;
-  /** The smallest so far. */
+  /** The smallest counterexample found so far; null if none. */
   readonly found: Finding | null;
   readonly isOver: boolean;
-  /** Set if no run had a request, so that finding nothing says nothing. */
+  /** Set if no run contained a request, in which case finding no failure proves nothing. */
   readonly isUntested?: true;
 }

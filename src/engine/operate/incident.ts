@@ -1,4 +1,4 @@
-/** The incident report of a run up to its current moment, as plain data. */
+/** Builds the incident report of a run up to its current simulated time, as plain data. */
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
@@ -20,12 +20,12 @@ import type { Kpis, Thresholds } from './targets.ts';
 import { whyWithinReach } from './unanswered.ts';
 import { Watch } from './watch.ts';
 
-/** The requests that went wrong for one reason. */
+/** A group of requests that were unanswered or inconsistent for the same reason. */
 export interface Cause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
   readonly operations: OperationId[];
-  /** When the first of them was sent, and by whom. */
+  /** When the group's first request was sent, and by which client. */
   readonly first: Micros;
   readonly client: string;
   last: Micros;
@@ -40,7 +40,10 @@ export interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-/** Suspicions that one host began and ended together. `of` is empty where a leader heard no majority. */
+/**
+ * A period in which host `by` suspected the hosts in `of` of having failed. `of` is empty if `by` was a leader that
+ * lost contact with its majority.
+ */
 export interface HostSuspicion {
   readonly by: string;
   readonly of: string[];
@@ -51,38 +54,50 @@ export interface HostSuspicion {
 
 export interface Incident {
   readonly at: Micros;
-  /** Requests that have finished. `wrong` of them were `unanswered` or `inconsistent`, and `classes` adds up to it. */
+  /**
+   * Number of finished requests. `wrong` counts those that were `unanswered` or `inconsistent`, and `classes` breaks
+   * `wrong` down by category.
+   */
   readonly requests: number;
   readonly wrong: number;
   readonly unanswered: number;
   readonly inconsistent: number;
-  /** Not among `requests`: those still in the waiting room, and those never sent because their client was busy. */
+  /**
+   * Requests not counted in `requests`: still in the admission queue (`waiting`), or never sent because their client
+   * was busy (`skipped`).
+   */
   readonly waiting: number;
   readonly skipped: number;
   readonly classes: Readonly<Record<IncidentClass, number>>;
-  /** Most frequent first. */
+  /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
   readonly causes: readonly Cause[];
   readonly sites: readonly SiteImpact[];
   /** The names of the guarantees that were broken. */
   readonly broken: readonly string[];
-  /** The scenario's invariants that were breached, guaranteed or not. */
+  /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly breached: readonly InvariantResult[];
   /** As the measures count them, so one request may be among both, and among the lost writes. */
   readonly violations: number;
   readonly staleReads: number;
-  /** The first violation: when it showed, and the clients whose answers prove it. */
+  /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
-  /** All interventions but requests. A fault has the time of the first alert or suspicion that it explains. */
+  /**
+   * All interventions except client requests. For a fault, `noticedAt` is the time of the first alert or suspicion that
+   * it explains.
+   */
   readonly events: readonly { readonly what: Intervention; readonly noticedAt: Micros | null }[];
   readonly suspicions: readonly HostSuspicion[];
   readonly alerts: readonly Alert[];
   readonly kpis: Kpis;
-  /** The lost writes that a crash took, rather than a conflict. */
+  /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /** The longest outage among the requests whose replica could reach all that it needed. */
+  /**
+   * The longest outage that no partition or crash justified: the replica could reach everything that its requests
+   * needed.
+   */
   readonly longestAvoidableOutage: Micros;
-  /** Of the requests that succeeded. */
+  /** The p99 latency of successful requests. */
   readonly p99: Micros | null;
 }
 
@@ -250,6 +265,6 @@ export interface TimedRun {
   readonly until: Micros;
 }
 
-/** Null if the run is invalid. */
+/** Simulates `run` up to `until` and returns its incident report; null if the run is invalid. */
 export const incidentIn = ({ run, until }: TimedRun): Incident | null =>
   resolveScenario(run).ok ? incidentOf(new Watch(run, until).runUntil(until)) : null;

@@ -1,4 +1,7 @@
-/** How far replicas are behind, in time. Each sample notes what every replica lacks, until it has caught up with that. */
+/**
+ * Measures replication lag as a time. Each sample records the data that each replica lacks, and is kept until the
+ * replica has it.
+ */
 import { NO_HISTORY, dominates } from '../causality/version-vector.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf, onSurvivingBranch } from '../measure/branches.ts';
@@ -18,7 +21,7 @@ function covers(held: HeldVersion | undefined, wanted: HeldVersion): boolean {
 
 const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
 
-/** Returns a test of whether a replica has all that the service's running replicas hold now. */
+/** Returns a predicate: whether a replica has all the data that the service's running replicas have now. */
 function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
   if (running[0]!.protocol.agreesBy !== 'versions') {
     const surviving = onSurvivingBranch(running);
@@ -62,7 +65,8 @@ export class LagSampler implements Observer {
       const running = replicas.filter(({ state, outdated }) => state && !outdated);
       if (running.length < 2) continue;
       const isReached = targetOf(running);
-      // Under last write wins, a replica that is cut off overwrites what it lacks. Only the hints for it show the lag.
+      // Count a replica as lagging while others hold hints for it: its own newer timestamps would hide the writes that
+      // it missed.
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );

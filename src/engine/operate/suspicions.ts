@@ -1,15 +1,15 @@
-/** Who suspects whom, from what the replicas themselves report, and whether they were right. */
+/** Tracks which replicas suspect which others of having failed, from their own reports, and whether they were right. */
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Input, Micros, ProtocolTypes } from '../model.ts';
 import type { Connectivity } from './connectivity.ts';
 
 export interface Suspicion {
   readonly by: Slot;
-  /** Null if a leader has stepped down because it hears no majority. */
+  /** The suspected replica. Null if a leader stepped down because it lost contact with its majority. */
   readonly of: Slot | null;
   readonly since: Micros;
   until: Micros | null;
-  /** When the fault behind it began; null if there was none, so the suspicion is false. */
+  /** When the fault that caused the suspicion began; null for a false suspicion. */
   readonly faultSince: Micros | null;
 }
 

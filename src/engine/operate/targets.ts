@@ -7,7 +7,10 @@ export const TICK: Micros = 100_000;
 export const ALERTS = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
 export type AlertName = (typeof ALERTS)[number];
 
-/** An alert is raised while its signal is at or above its threshold. Requests count for `window` after they end. */
+/**
+ * An alert fires while its metric is at or above its threshold. The metrics cover requests that ended within the last
+ * `window`.
+ */
 export type Thresholds = Readonly<Record<AlertName | 'window', number>>;
 
 export const THRESHOLDS: Thresholds = {
@@ -19,7 +22,7 @@ export const THRESHOLDS: Thresholds = {
   window: 5_000_000,
 };
 
-/** Each KPI's unit. A share must reach its target; a time or a count must not exceed it. */
+/** Each KPI's unit. A fraction must be at least its target; a time or a count must be at most its target. */
 export const KPIS = {
   availability: 'share',
   consistentAnswers: 'share',
@@ -31,7 +34,7 @@ export const KPIS = {
   falseAlarms: 'count',
 } as const;
 export type KpiName = keyof typeof KPIS;
-/** A value is null where the run gave nothing to measure. */
+/** Measured KPIs by name. A value is null if the run had no data for it. */
 export type Kpis = Readonly<Record<KpiName, number | null>>;
 export type Targets = Readonly<Record<KpiName, number>>;
 

@@ -1,4 +1,7 @@
-/** Finds why a request went unanswered, from evidence and from what its protocol declares that it needs. */
+/**
+ * Finds why a request went unanswered, from what happened to its messages and which replicas its protocol needs to
+ * reach.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key } from '../model.ts';
@@ -17,7 +20,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Reasons that say that time ran out, or that agreement was not reached. Any other reason is a limit that refused. */
+/** Failure reasons that mean a timeout or a failure to agree. Any other reason means that a limit refused the request. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -25,7 +28,9 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
   return connectivity.world.services.find(({ name }) => name === service)!.slots[replica]!;
 }
 
-/** What the replica lacks in this epoch to serve a read or a write of the key; null if nothing. */
+/**
+ * What the replica needs for a read or write of the key but cannot reach in the network state `epoch`; null if nothing.
+ */
 function lackOf(
   { simulation, connectivity }: Watched,
   epoch: Epoch,
@@ -48,7 +53,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** The reasons that depend on who could reach whom while the client waited; null if all was within reach. */
+/** Explains an unanswered request by connectivity while its client waited. Null if everything it needed was reachable. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -63,7 +68,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // A replica may ask for more than its mode does, as when a policy has raised the level.
+    // A replica may need a larger quorum than its mode implies, for example if a policy raised the consistency level.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -78,12 +83,15 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }
 
-/** Waiting in a queue is to blame if it takes this share of the time that the client waited. */
+/** Queueing is blamed for a timeout if it takes at least this fraction of the time that the client waited. */
 const QUEUE_SHARE = 0.1;
-/** A lost message holds up its connection, and may cause a suspicion or an election, for about this long. */
+/** For about this long, a lost message can stall its connection or cause a failure suspicion or an election. */
 const AFTER_LOSS = 2_000_000;
 
-/** The reason for a request whose replica could reach all that it needed. Later events may supply the evidence. */
+/**
+ * Explains an unanswered request whose replica could reach everything it needed. May use events from after the request
+ * ended.
+ */
 export function whyWithinReach(watched: Watched, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
@@ -109,7 +117,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // Dropped heartbeats cause suspicions and elections too, unless a crash or a partition explains those.
+  // True if messages were recently dropped in this way. Ignored during an election that a crash or partition already
+  // explains.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

@@ -1,4 +1,7 @@
-/** Reads the battery's verdicts and the readiness checklist off the incident reports of its runs. */
+/**
+ * Derives the failure tests' verdicts and the production readiness checklist from the incident reports of the test
+ * runs.
+ */
 import type { Micros } from '../model.ts';
 import type { Incident, TimedRun } from './incident.ts';
 import type { Targets } from './targets.ts';
@@ -14,23 +17,25 @@ export const BATTERY_TESTS = [
 export type BatteryTest = (typeof BATTERY_TESTS)[number];
 
 export interface BatteryCase extends TimedRun {
-  /** `one-way` belongs to the partial partitions. The last three are for the checklist alone. */
+  /** The failure that this test run injects, such as a one-way partition or a leader crash. */
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
-  /** The places or hosts that the failure is about; for `load`, the multiple. */
+  /** The locations or hosts that the failure targets; for `load`, the traffic multiplier. */
   readonly about: readonly string[];
 }
 
 export interface BatteryPlan {
   readonly cases: readonly BatteryCase[];
-  /** When the failures begin and are repaired. */
+  /** When the injected failures begin (`from`) and are repaired (`to`). */
   readonly from: Micros;
   readonly to: Micros;
   readonly hasQueues: boolean;
-  /** The shortest deadline of a client. */
+  /** The shortest request deadline among the scenario's clients. */
   readonly deadline: Micros;
 }
 
-/** Worst first. `untested`: the failure does not fit the scenario, or its run had no answer to judge. */
+/**
+ * Test verdicts, worst first. `untested`: the failure does not apply to the scenario, or its run had no reply to check.
+ */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
@@ -46,7 +51,7 @@ export function verdictOf(incident: Incident): BatteryVerdict {
   return requests > unanswered ? 'kept' : 'untested';
 }
 
-/** The runs whose incident reports are there, in the plan's order. */
+/** The planned test runs that already have an incident report, in the plan's order. */
 export const batteryRunsOf = (
   { cases }: BatteryPlan,
   incidents: readonly (Incident | null | undefined)[],
@@ -79,9 +84,9 @@ export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'bu
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** The run that decides it: the worst of those asked. */
+  /** The run that decides this checklist item: the worst of its test runs. */
   readonly run: BatteryRun | null;
-  /** What was measured there, and what it is held against. */
+  /** The value measured in the deciding run. `limit` is the target that it is compared with. */
   readonly value: number | null;
   readonly limit: number;
 }
@@ -111,7 +116,7 @@ export function checklistOf(
         one.test === test &&
         (one.incident.requests + one.incident.waiting > 0 || one.verdict !== 'untested'),
     );
-  /** A run without a value has failed. A broken guarantee fails whatever its value. */
+  /** Evaluates one checklist item against `limit`. A run fails if it has no measured value or breaks a guarantee. */
   const ask = (
     name: ChecklistAnswer['name'],
     runs: readonly BatteryRun[],

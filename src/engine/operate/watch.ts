@@ -20,7 +20,7 @@ import { whyOutOfReach } from './unanswered.ts';
 export interface TickSample {
   /** The greatest replication lag, as of the last whole second. */
   readonly lag: Micros;
-  /** By service: the longest time that an input would wait in a queue of its hosts. */
+  /** By service: the longest wait that a new message would have in any of its hosts' queues. */
   readonly backlog: readonly Micros[];
   /** True if a link or a disk has been slowed down. */
   readonly isSlowed: boolean;
@@ -29,7 +29,7 @@ export interface TickSample {
 export class Watch {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
-  /** The unanswered requests whose replica could not reach something that it needed. */
+  /** Reason for each unanswered request whose replica could not reach a replica or service it needed. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   connectivity!: Connectivity;
   suspicions!: Suspicions;
@@ -68,7 +68,9 @@ export class Watch {
     return this;
   }
 
-  /** What a mode needs is asked of the running simulation, so a request is judged as soon as it has finished. */
+  /**
+   * Works out why each unanswered request failed as soon as it ends, since the quorum that it needed may change later.
+   */
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;

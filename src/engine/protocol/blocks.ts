@@ -1,32 +1,32 @@
-/** Blocks, and what a protocol that agrees on them shows of a replica. */
+/** Types shared by the blockchain protocols: blocks, and the view of a replica's chain that they expose. */
 import type { ReplicaId, Request } from '../model.ts';
 
-/** Stands for a block's hash. */
+/** A block's id, used in place of its hash. */
 export type BlockId = number;
 
 export interface LedgerBlock {
   readonly id: BlockId;
   readonly parent: BlockId;
   readonly height: number;
-  /** The replica that mined or proposed it. */
+  /** The replica that mined or proposed this block. */
   readonly by: ReplicaId;
   readonly requests: readonly Request[];
 }
 
-/** How many matching votes a replica has for the step that it waits in, and how many it needs. */
+/** How many matching votes a replica has in its current consensus step, and how many it needs. */
 export interface VoteTally {
   readonly step: 'prevote' | 'precommit';
   readonly have: number;
   readonly need: number;
 }
 
-/** A replica's blocks, for the map and the readings. */
+/** A replica's blocks, for display on the map and for metrics. */
 export interface ReplicaBlocks {
-  /** Its chain, by height. */
+  /** The replica's current chain, indexed by height. */
   readonly chain: readonly LedgerBlock[];
-  /** The other blocks that it knows. */
+  /** Blocks that the replica knows but that are not on its chain. */
   readonly others: readonly LedgerBlock[];
-  /** The height up to which it has answered clients. */
+  /** Height of the last confirmed block: the replica has answered the requests up to it. */
   readonly confirmed: number;
   readonly tally?: VoteTally;
   readonly isByzantine?: true;

@@ -49,7 +49,7 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   readonly settings: Settings;
   /** The region of each replica's site; '' is the default region. */
   regions(): readonly string[];
-  /** The replicas on hosts that clients send requests to. */
+  /** The replicas whose hosts receive client requests. */
   asked(): readonly ReplicaId[];
   /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
   readonly deadlineOf: (client: ClientId) => Micros;
@@ -83,8 +83,8 @@ export interface UpstreamDefault {
   /** The real system, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes look better under the simulator's default than under the real one: those in `modes`, the others,
-   * or none.
+   * Which consistency modes benefit from the simulator's default differing from the real system's: the ones it applies
+   * to, the others, or none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
@@ -141,12 +141,9 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /**
-   * The new setup for a replica that already runs this protocol, and so keeps its state. Null leaves its
-   * configuration unchanged too.
-   */
+  /** The new configuration for a replica that already runs this protocol and keeps its state; null for no change. */
   readonly again: Successor | null;
-  /** For a replica that comes from another protocol with these versions. */
+  /** Builds the new setup of a replica that switches from another protocol, holding `versions`. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -163,7 +160,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each behaviour change named in scenario/revisions.ts, a test of whether it affects this service. */
+  /** For each engine fix listed in scenario/revisions.ts, a test of whether it changes this service's behaviour. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;
@@ -173,7 +170,10 @@ export interface ProtocolRecord<Settings extends object = object>
    * a heartbeat is one message to each peer, and a request one round trip to each replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /** Fault-free time, by the replicas' clocks, after which replicas that still differ will never converge. */
+  /**
+   * The longest fault-free time that replicas need to converge, by their own clocks. If they still differ after it,
+   * they always will.
+   */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /** A replica's configuration with other consistency levels. Absent if the protocol has no levels. */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
@@ -181,7 +181,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly hasVoters?: true;
   /** The versions that a replica hands to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
-  /** Absent if a service cannot switch to this protocol. Its modes are then not in `MODES`. */
+  /** Builds the replicas at a switch to this protocol. If absent, its modes are left out of `MODES`. */
   readonly enter?: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 

@@ -3,8 +3,8 @@ import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Yields one simulation for each list of interventions, run up to `until`. The time before the first intervention
- * is simulated once, in `start`, which must be at time 0. Each is the run that it would be on its own.
+ * Yields one simulation per list of interventions, run up to `until`. Their shared prefix is simulated once, in
+ * `start`, which must be at time 0. Each result equals that of a separate run.
  */
 export function* branchesOf(
   start: Simulation,

@@ -1,6 +1,6 @@
 /**
- * The cases that make up a named metric (`Reading`): operations or accounts, each with an amount. Plain data of
- * bounded size.
+ * The breakdown of a metric (`Reading`) into cases: the operations or accounts behind it, each with an amount. Plain
+ * data of bounded size.
  */
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -90,7 +90,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // A metric measured in another run has no cases here, because that run's operations are not in this history.
+  // If the metric is measured in a different run, its operations are not in this history, so there are none to list.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

@@ -17,8 +17,8 @@ const changeBy = (one: OperationRecord): number =>
   one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
 
 /**
- * Returns the rupees debited for `client` between the balances `first` and `newest`, or null if the history is
- * ambiguous. An acknowledged payment names the version it read; an unacknowledged one is placed by its amount.
+ * Returns the rupees debited for `client` between the balances `first` and `newest`, or null if ambiguous. Whether an
+ * unacknowledged payment took effect is inferred from the amounts.
  */
 function takenFrom(
   client: number,

@@ -22,10 +22,7 @@ export const measurementsIn = (reading: Operand): readonly Measurement[] => {
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
 
-/**
- * True if any of these metrics needs the simulation's measuring observers (`measures()`). Parts measured in
- * another run do not count.
- */
+/** True if any of these metrics needs this simulation to be created with the `measured` option. */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
@@ -38,8 +35,8 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
 }
 
 /**
- * The same run under another mode or strategy. A strategy sets its own mode, and replaces any of the run's
- * settings that touch the same fields.
+ * Returns the same run under another consistency mode or strategy (a named alternative configuration). A strategy
+ * overrides the run's mode and any settings that conflict with it.
  */
 export function otherRun(
   { strategy, mode }: OtherRun,

@@ -52,7 +52,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** The stale reads of registers. `by` gives how long a read's value had been out of date. */
+/** Finds the stale reads of registers. The result's `by` is how long a read's value had been out of date. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -139,7 +139,10 @@ export const OBSERVED: readonly Measure[] = [
   'convergenceTime',
 ];
 
-/** `run` is the run that is measured. It differs from `own`, the reader's, if `given` names a strategy or a mode. */
+/**
+ * The function that computes each measure. `run` is the run to measure, which is not the caller's (`own`) if `given`
+ * asks for another configuration.
+ */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
 } = {

@@ -1,6 +1,6 @@
 /**
- * Judges what a policy did against a companion run, which has the same seed and faults but no policy. The README
- * defines the verdicts.
+ * Evaluates an adaptive policy's decisions against a baseline run with the same seed and faults but no policy. The
+ * README defines the verdicts.
  */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
@@ -10,16 +10,19 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** A change was needless if the companion run answered everybody for this long after it. */
+/**
+ * A replica's switch to a policy rule counts as needless if, without the policy, every request would have been served
+ * for this long afterwards.
+ */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
 const LATE_AFTER = 2 * SECOND;
 const BLIND_AFTER = 5 * SECOND;
-/** A change that is the third within this time is an oscillation. */
+/** Three policy changes within this time count as an oscillation. */
 const OSCILLATING_WITHIN = 10 * SECOND;
 
-/** The changes of each selected replica, with its service and its index in that service. */
+/** The policy changes of each selected replica, with its service and its index in that service. */
 export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   const { services, hosts } = run.scenario;
   return run.replicas.flatMap(({ slot, host, service: index, id: replica }) => {
@@ -29,7 +32,7 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   });
 }
 
-/** Leaves out the ends of a rule by a crash or a mode switch. */
+/** Keeps the changes that the policy chose, dropping those where a crash or mode switch ended a rule. */
 export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
   changes.filter(({ seen }) => seen !== null);
 
@@ -38,7 +41,7 @@ export const countOscillations = (changes: readonly PolicyChange[]): number =>
     ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
   ).length;
 
-/** When each request that the replica left unanswered was invoked, ascending. No policy can act while it is down. */
+/** Sorted invocation times of the replica's unserved requests, except while it was down (no policy can help then). */
 const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
   run.history
     .filter((one) => one.replica === replica && one.service === service)
@@ -65,12 +68,13 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // If only the companion run fails, other replicas' changes have helped this one, and it missed nothing.
+    // Keep the failures that occur both with and without the policy. The others were prevented, so this replica had no
+    // need to react to them.
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );
     let isBlind = false;
-    // Each period without a rule, and the change that ended it, if any.
+    // Visit each period with no policy rule active, and the change that ended it, if any.
     for (const [index, start] of [{ time: 0, rule: null }, ...changes].entries()) {
       if (start.rule) continue;
       const end = changes[index]?.time ?? Infinity;

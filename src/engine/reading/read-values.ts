@@ -1,4 +1,4 @@
-/** Measures of the numbers that reads returned: how old they were, and how they moved from one read to the next. */
+/** Metrics over the values that reads returned: their age, and their change between successive reads. */
 import type { OperationRecord } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { Simulation } from '../scenario/simulation.ts';
@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * The largest `size` of a read, or 0 if none is positive. `since` is the first of the same client's consecutive
- * reads of that key that returned the previous value.
+ * Builds a metric that compares each read with the same client's first read of the previous value (`since`), and
+ * reports the largest `size`.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
@@ -33,7 +33,7 @@ const largest =
   };
 
 export const READ_VALUE_MEASURES = {
-  /** For values that are the time of their write, in ms. */
+  /** A percentile of the age of the values read, in ms. Each value must be the time of its write. */
   valueAge(run: Simulation, filter: Parameters['valueAge']): Result {
     const reads = readsOf(run, filter);
     const ages = reads.map((read) => read.finishedAt / 1000 - valueOf(read));

@@ -10,10 +10,7 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
     .map((replica) => ({ replica, host: services[service]!.hosts[replica.id]! }));
 }
 
-/**
- * The value in a host's label on the map. Null if the host is down, or if the key is a display board and the host
- * would refuse a read.
- */
+/** The value shown for a host on the map. Null if the host is down or, for a display board, would refuse a read. */
 export function displayedAt(
   run: Simulation,
   { service, key }: ScenarioFocus,

@@ -190,8 +190,8 @@ export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, reado
 }
 
 /**
- * Reports the first name in a metric's filters that matches nothing. Such a filter would count 0, so a claim that
- * the metric is 0 would pass vacuously.
+ * Reports a name in a metric's filters that matches nothing in the scenario. Otherwise a typo would silently make the
+ * metric 0.
  */
 export function checkNames(
   fields: Reading | object,

@@ -27,7 +27,7 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
   return times.at(moment === 'heal' ? -1 : 0) ?? Infinity;
 }
 
-/** Tests the fields of a filter that are about the state of an operation's flow. */
+/** Builds a predicate for the filter fields about a multi-step payment's stage and calls. */
 function flowTest(simulation: Simulation, filter: Filter): (one: OperationRecord) => boolean {
   const { stage, applied = [], notApplied = [], duplicated } = filter;
   if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;

@@ -27,36 +27,36 @@ export interface Filter extends ReplicaFilter {
   readonly client?: Names;
   readonly payee?: Names;
   readonly operation?: 'read' | 'write';
-  /** An update with a change of this kind. */
+  /** Matches only updates whose change is of this kind. */
   readonly change?: 'pay' | 'add' | 'act';
-  /** Invoked by an intervention, not by a workload. */
+  /** Matches operations invoked by the user or a script, rather than by a generated workload. */
   readonly manual?: boolean;
   readonly outcome?: Outcome;
   readonly reason?: Why;
-  /** Invoked at `from` or later, and before `to`. */
+  /** Matches operations invoked at `from` or later, and before `to`. */
   readonly from?: Moment;
   readonly to?: Moment;
-  /** Invoked at most this long ago. */
+  /** Matches operations invoked at most this long before the current time. */
   readonly last?: Micros;
-  /** Finished within this time of its invocation. */
+  /** Matches operations that finished within this time of their invocation. */
   readonly within?: Micros;
-  /** A payment of more than this amount. */
+  /** Matches payments of more than this amount. */
   readonly above?: number;
   /** The stage that the operation's multi-step payment is currently in. */
   readonly stage?: Names;
   /** Calls of the operation's multi-step payment that must all have succeeded. */
   readonly calls?: readonly string[];
-  /** Calls of the operation's flow, by name, that are all in effect at their callees: done, and not undone. */
+  /** Matches multi-step payments in which all these named calls took effect and were not undone. */
   readonly applied?: readonly string[];
-  /** Calls of which none is in effect. */
+  /** Matches multi-step payments in which none of these named calls is in effect. */
   readonly notApplied?: readonly string[];
-  /** Calls of which at least one took effect more than once. */
+  /** Matches multi-step payments in which any of these named calls took effect more than once. */
   readonly duplicated?: readonly string[];
-  /** Approved by a card terminal without the issuer. */
+  /** Matches sales that a card terminal approved without reaching the issuer. */
   readonly offline?: boolean;
-  /** Sent to a host on a partition side without a majority of all hosts. */
+  /** Matches operations sent to a host on a partition side without a majority of all hosts. */
   readonly minority?: boolean;
-  /** Part of a request whose first try was not answered, and which its client's `retry` policy repeats. */
+  /** Matches the attempts of requests that the client retried because the first went unanswered. */
   readonly retried?: boolean;
 }
 
@@ -129,7 +129,10 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   postingDelay: KeyFilter;
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
-  /** `strategy` names the companion run. */
+  /**
+   * Counts the adaptive policy's decisions that get this `verdict` when compared with a baseline run configured by
+   * `strategy`.
+   */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
     readonly strategy: string;
@@ -161,7 +164,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** Its last operand is the `price` of this reading, and changes when the viewer edits that. */
+      /** For `times`: the metric whose user-editable `price` is the last factor. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

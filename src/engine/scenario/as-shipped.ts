@@ -40,8 +40,8 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
   );
 
 /**
- * The modes whose defaults a run may need: `mode` itself, and each other protocol's first mode, which a mid-run
- * switch may select. Simplification: a switch between two modes of one protocol keeps the earlier mode's values.
+ * The consistency modes whose defaults a run may need: `mode`, plus the first mode of each other protocol, in case of a
+ * mid-run switch. Simplification: a switch within one protocol keeps the defaults.
  */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>

@@ -50,7 +50,7 @@ export function assign(
   return refused('unknown-field', path);
 }
 
-/** For a path with `*`, the value of the first item that it stands for. */
+/** The value at a setting path. For a path with `*`, that of the first matching item. */
 export function valueAt(root: object, path: string): unknown {
   let at: unknown = root;
   for (const segment of path.split('.')) {
@@ -61,7 +61,7 @@ export function valueAt(root: object, path: string): unknown {
   return at;
 }
 
-/** The items that `prefix-*` stands for, each by its id. Empty for any other segment. */
+/** The ids of the list items that match a `prefix-*` path segment. Empty for any other segment. */
 function idsByPrefix(list: readonly unknown[], segment: string): string[] {
   if (!segment.endsWith('*')) return [];
   const ids = list.map((item) => (item as { id?: unknown } | null)?.id);

@@ -1,6 +1,6 @@
 /**
- * Tracks bank balances for reports. The page reads balances from leaders, but a bank may have none; this class
- * uses the most advanced state that any replica has applied, which is committed and always available.
+ * Tracks bank balances for reports, from the most advanced state that any replica has applied. That state is committed,
+ * and is available even when a bank has no leader.
  */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
@@ -16,10 +16,7 @@ export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly accounts: readonly (readonly Key[])[];
-  /**
-   * By service: the most advanced state that any replica has applied. The reference outlives a crash, since a
-   * restart creates a new state object.
-   */
+  /** By service: the most advanced state that any replica has applied. It is kept even if that replica crashes. */
   private readonly furthest: (LedgerReplica & {
     readonly branch: number;
     readonly index: number;

@@ -35,7 +35,7 @@ export interface AccountBook {
   /** Initial balance in rupees. `balance` is the current one. */
   readonly first: number;
   readonly balance: number;
-  /** The booking of each payment, by the client's operation id. */
+  /** How each payment was posted to the account, by the client's operation id. */
   readonly booked: ReadonlyMap<OperationId, Booked>;
   /** True if a payment that is not booked yet may still be booked. */
   readonly mayCome: (id: OperationId) => boolean;
@@ -123,8 +123,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Card and bank-transfer payments are retried until answered, so they may always still be booked. A wallet
-      // payment may only if a replica has it.
+      // Whether a payment may still be posted. Card and bank transfers are retried until answered, so always; a wallet
+      // payment only if some replica has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -60,7 +60,7 @@ export function changesSomething(
   }
 }
 
-/** A takeover needs its replica running. A transfer needs another running replica that leads. */
+/** True if the leader change can happen: a takeover needs its target up, a transfer another replica leading. */
 function changesLeader(
   { kind, service, to }: Of<'takeover' | 'transfer'>,
   kernel: Kernel,

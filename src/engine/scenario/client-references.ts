@@ -100,7 +100,8 @@ function arrivals(
   schedule: Pick<Workload, 'start' | 'end' | 'gapMin' | 'rush'>,
 ): number {
   const { start: from, end: to, times } = schedule.rush ?? { start: 0, end: 0, times: 1 };
-  // A user may play past the scenario's duration, and workloads keep running then.
+  // Count requests up to the longest playable time: a user may play past the scenario's duration, and workloads keep
+  // running.
   const end = Math.min(schedule.end ?? Infinity, Math.max(duration, LIMITS.played));
   const more = Math.max(0, to - from) * (times - 1);
   return (Math.max(0, end - schedule.start) + more) / schedule.gapMin;

@@ -67,10 +67,7 @@ export interface SimulationOptions {
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;
-  /**
-   * A replacement for the run's trace, used to benchmark the cost of tracing. `history` does the same for the
-   * history.
-   */
+  /** Replacements for the run's trace and history, used to benchmark what recording them costs. */
   readonly trace?: Trace;
   readonly history?: History;
   /** False disables the event log, which batch runs do not need. */

@@ -1,4 +1,7 @@
-/** Generates failures that fit any scenario: a place cut off, two places apart, a slow replica, a storm. */
+/**
+ * Generates faults for any scenario: an isolated data centre, two that cannot talk, a slow replica, or a storm (added
+ * delay and loss).
+ */
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
@@ -19,15 +22,15 @@ export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
 
 export interface GeneratedFailure {
   readonly kind: FailureKind;
-  /** Ids of the places that it is about: one for `off`, two for `apart`, otherwise none. */
+  /** Ids of the affected data centres: one for `off`, two for `apart`, otherwise none. */
   readonly places: readonly string[];
   readonly interventions: readonly Intervention[];
 }
 
-/** What a slow replica adds to each message, or twice over to each disk sync. */
+/** The delay that a slow replica adds to each message. A slow disk adds twice this to each sync. */
 export const SLOW_BY: Micros = 50_000;
 
-/** In the order of their first sites. */
+/** The scenario's data centres, ordered by their first site. */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
@@ -45,7 +48,7 @@ export function placesIn({ sites, hosts }: Scenario): Place[] {
 const leaves = ({ sites }: Place, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
-/** Cuts every link that leaves these places. */
+/** Isolates these data centres by cutting every link that leaves them. */
 export function cutOff(
   { fibres: all }: Scenario,
   places: readonly Place[],
@@ -60,7 +63,7 @@ export function cutOff(
   ];
 }
 
-/** Blocks the hosts of two places from each other. Unlike a cut link, this leaves no way round. */
+/** Blocks all traffic between two data centres' hosts. Unlike a cut link, it cannot be routed around. */
 export function apart(
   one: Place,
   other: Place,
@@ -75,7 +78,7 @@ export function apart(
   ];
 }
 
-/** Slows the host's link if it has one to itself, or else its disk. */
+/** Makes a replica slow: delays its link if it has exactly one and shares it with no host, or else its disk. */
 export function slowReplica(
   { hosts, fibres }: Scenario,
   host: string,
@@ -94,7 +97,7 @@ export function slowReplica(
   ];
 }
 
-/** Ids of the links between places. */
+/** Ids of the links between data centres. */
 export function longLinksOf(scenario: Scenario): string[] {
   const places = placesIn(scenario);
   return scenario.fibres
@@ -102,13 +105,13 @@ export function longLinksOf(scenario: Scenario): string[] {
     .map(({ id }) => id);
 }
 
-/** A storm on every link between places. */
+/** Adds a storm (extra delay and loss) to every link between data centres. */
 export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
   const fibres = longLinksOf(scenario);
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
 }
 
-/** No failure, each place cut off, each pair apart, the host `slow` slowed down, and a storm, in this order. */
+/** Lists the fault cases in order: none, each data centre isolated, each pair separated, host `slow` slowed, a storm. */
 export function failuresOf(
   scenario: Scenario,
   span: FailureSpan,

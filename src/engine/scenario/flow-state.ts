@@ -1,4 +1,4 @@
-/** Reads from the replicas how far each payment of a flow has got, and what its calls did at the callees. */
+/** Reads from the replicas each multi-step payment's stage, and the effect of its calls on other services. */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
@@ -13,7 +13,7 @@ import type { Simulation } from './simulation.ts';
 import { kindsOf } from './built-in-kinds.ts';
 
 export interface CallEffect {
-  /** What the callee did, even if its reply was lost. `unknown`: all the callee's replicas are down. */
+  /** What the called service did, even if its reply was lost. `unknown`: all its replicas are down. */
   readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
   /** How often a retry took effect again, at a callee that is not idempotent. */
   readonly repeats?: number;
@@ -31,14 +31,14 @@ function inLedger(content: Content, call: OperationId): CallEffect {
   return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
 }
 
-/** A clearing centre keeps its postings in the same field as an account. */
+/** The effect of a call on an account. Also works for a clearing centre, which stores postings alike. */
 function inAccount(content: Content, call: OperationId): CallEffect {
   const { fate = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};
   return { effect: fate === 'busy' ? 'refused' : fate, ...(repeats && { repeats }) };
 }
 
-/** A view of the current moment. Each replica and each key is read lazily, and at most once. */
+/** Queries the current state of multi-step payments. Each replica and key is read lazily, at most once. */
 export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>) {
   const ids = Object.keys(scenario.services);
   const kinds = new Map(ids.map((id) => [id, kindsOf(scenario.services[id]!)]));
@@ -50,7 +50,7 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     return bySlot.get(slot)!;
   };
   const byKey = new Map<string, Content>();
-  /** What the running replicas will converge on; null if all are down. */
+  /** The content that the running replicas will converge on for this key; null if all are down. */
   const newest = (service: string, key: Key): Content | null => {
     const running = replicas.filter((one) => ids[one.service] === service && one.state);
     const up = onSurvivingBranch(running);
@@ -66,14 +66,14 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   const tableOf = (service: string, key: Key) => kinds.get(service)!(key).flow;
   const isMoney = ({ service, key }: { service: string; key: Key }): boolean =>
     kinds.get(service)!(key).unit === undefined;
-  /** Null if the operation is no payment of a flow, or no running replica has it. */
+  /** The payment's stage; null if it is not a multi-step payment or no running replica has it. */
   const stageOf = ({ id, service, op }: OperationRecord): string | null =>
     tableOf(service, op.key) ? stageIn(newest(service, op.key), id) : null;
   const isOpen = (one: OperationRecord): boolean => {
     const stage = stageOf(one);
     return stage !== null && !hasEnded(tableOf(one.service, one.op.key)!, stage);
   };
-  /** Null if the operation's flow has no call of this name. */
+  /** The effect of the payment's call `name`; null if the payment has no such call. */
   const effectOf = (one: OperationRecord, name: string): CallEffect | null => {
     const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
     const step = Object.keys(calls).indexOf(name);

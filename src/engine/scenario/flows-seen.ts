@@ -23,7 +23,7 @@ export interface TrailCall
   readonly amount: number;
   /** True if the callee's key holds rupees. */
   readonly isMoney: boolean;
-  /** True if the flow has moved on without a reply, and has not followed the call up. */
+  /** True if the payment moved on without this call's reply, and has not since settled or undone the call. */
   readonly isAbandoned: boolean;
   /** Time of the next retry; null if the caller is not waiting for this call. */
   readonly retryAt: Micros | null;
@@ -36,8 +36,8 @@ export interface Trail {
   readonly to: Key | undefined;
   readonly amount: number;
   /**
-   * The payment's stage according to the last reply that the client got, and that reply's time. Null if there was
-   * no reply; `stage` is null if the service did not know the payment.
+   * What the client last heard: the payment's stage (null if the service did not know the payment) and when. Null if
+   * there was no reply.
    */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
   /** The result that a status check returned after a timeout. */
@@ -106,7 +106,7 @@ function trailOf(
     const call = table.calls[name]!;
     const isOver = stage !== null && !table.stages[stage]!.call?.includes(name);
     const isFollowedUp = made.some((other) => table.calls[other.name]!.of === name);
-    // A ledger keeps no record of what it declined.
+    // Detect a declined call from its reply, because the callee's ledger does not record declines.
     const isRefused = hop.answer?.yes === false && call.of === undefined;
     const open = flows.awaited(service, hop.service)?.calls.find((one) => one.call === hop.call);
     return {

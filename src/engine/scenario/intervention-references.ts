@@ -167,8 +167,8 @@ function misfit(what: SetWhat, value: number): string | null {
 }
 
 /**
- * Checks that the service exists and can switch mode. It cannot if a data type records each change's result,
- * because that requires a replicated log.
+ * Checks that the service exists and can switch consistency mode. It cannot if one of its data types, such as a bank
+ * account, requires a replicated log.
  */
 function checkSwitch(
   { services }: Scenario,

@@ -30,8 +30,8 @@ function registersBelowZero({ history, scenario }: Simulation): number {
 }
 
 /**
- * Evaluates the scenario's listed invariants. With an `audit` (required if there are bank accounts), also
- * evaluates `money-conserved` and `not-below-zero`. The latter is not guaranteed if there is a saga.
+ * Evaluates the invariants that the scenario lists. Given an `audit` of its bank accounts, also checks that money is
+ * conserved and no balance goes negative.
  */
 export function invariantsOf(
   simulation: Simulation,
@@ -40,8 +40,7 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // If the scenario has CRDTs, `measures.belowZero` already includes the accounts' overdrafts, so the audit is
-  // only a fallback.
+  // Use the audit's overdrafts only if `measures.belowZero` is absent, since that already includes them.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

@@ -21,7 +21,10 @@ export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): bool
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
-/** True if the key is checked as a register: it is not a CRDT and does not record each change. */
+/**
+ * True if the key is checked as a register: it is neither a CRDT nor a type, such as a bank account, that stores each
+ * operation's result.
+ */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
 
@@ -40,11 +43,14 @@ export function payeesOf(service: ServiceSettings): readonly Key[] {
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/** True if any key's data type records each change's result, which requires a replicated log. */
+/**
+ * True if any key's data type requires a replicated log, as those that store each operation's result (such as bank
+ * accounts) do.
+ */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
-/** True if all keys hold plain numbers, so that a user can reply in a replica's place. */
+/** True if all keys hold plain numbers, which lets the user type a reply on a replica's behalf. */
 export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.keys(keys).length === 0;
 

@@ -64,7 +64,7 @@ const amount = v.exactOptional(integer(0, LIMITS.money));
 
 const flowTable = v.strictObject({
   request: v.picklist(['pay', 'pay-to']),
-  // A call's position is part of its idempotency key, which has room for `STEPS` calls.
+  // At most `STEPS` calls, because a call's index is encoded in its idempotency key.
   calls: v.pipe(v.record(word, call), v.maxEntries(STEPS)),
   start: word,
   stages: v.pipe(v.record(word, stage), v.maxEntries(LIMITS.stages)),

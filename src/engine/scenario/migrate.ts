@@ -1,6 +1,6 @@
 /**
- * Migrates runs from older engine revisions. Before revision 5, `shares` keys could use last-write-wins; now they
- * must merge. A bare scenario has no revision, so it is not migrated.
+ * Upgrades runs saved by older engine revisions. Since revision 5, a stock split among replicas (`shares`) must merge
+ * concurrent writes instead of using last-write-wins.
  */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends `join` settings so that `settings`, written for the key groups `was`, still work on the migrated groups
- * `is`: `shares` keys must merge, and a group changed to another data type keeps its old `join`.
+ * Appends the conflict resolution (`join`) settings that a run needs to stay valid after its scenario's key definitions
+ * are migrated from `was` to `is`.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

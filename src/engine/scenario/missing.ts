@@ -13,7 +13,10 @@ type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/** For each CRDT key, calls `combine` on the replicas' contents to count missing acknowledged updates. */
+/**
+ * Returns one count per key of the acknowledged CRDT updates that are missing. `combine` computes it from the replicas'
+ * values.
+ */
 function lacking(
   simulation: RunSource,
   combine: (
@@ -75,7 +78,7 @@ export const measuresIn = (
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
-  // The measures have an `unlike` field only if the scenario has CRDTs, so use it to detect them.
+  // `measures.unlike` is defined only if the scenario has CRDT keys, so it serves to detect them.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,

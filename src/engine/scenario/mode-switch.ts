@@ -10,8 +10,8 @@ import type { ResolvedService } from './presets.ts';
 import type { Scenario } from './types.ts';
 
 /**
- * Converts a replica's versions at a mode switch with each data type's `move` hook, including keys that were never
- * written.
+ * Converts a replica's stored values, including initial ones, for a new consistency mode, using each data type's `move`
+ * hook.
  */
 function migrateVersions(
   versions: readonly HeldVersion[],

@@ -39,7 +39,7 @@ export interface ModelCard {
   readonly detectionDelay: Micros;
   /** The highest loss rate of any link, from 0 to 1. */
   readonly loss: number;
-  /** True if the links are those of the built-in `mumbai` scenario, unchanged. */
+  /** True if the links are exactly those of the built-in `mumbai` scenario. */
   readonly fromEpisode: boolean;
   /** True if the links are those of the built-in `india` scenario, unchanged. */
   readonly hasIndiaCables: boolean;

@@ -28,10 +28,7 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
-/**
- * A bank service's account keys. `payersAt` returns instead the customers' keys of a service that is a payment
- * switch.
- */
+/** The account keys of a bank service. For a payment switch's customer keys, see `payersAt`. */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
 export const payersAt = (service: ServiceSettings): readonly Key[] =>
@@ -41,10 +38,10 @@ export interface Posted {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
-  /** True if the debit was refunded. `cancelled`: the payee's bank undid or refused the credit. */
+  /** True if the debit was refunded. `cancelled` is true if the payee's bank undid or refused the credit. */
   readonly returned: boolean;
   readonly cancelled: boolean;
-  /** The banks that have prepared and are waiting for the decision. */
+  /** In two-phase commit, the banks that have prepared and are waiting for the decision. */
   readonly ready: readonly string[];
 }
 
@@ -112,7 +109,10 @@ const isReturned = (take: Posting | undefined): boolean =>
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/** Returns a lookup of where a payment's uncredited debit is: in transit, paid out or gone. */
+/**
+ * Returns a lookup of where a payment's money is if it was debited but not credited: in transit, paid to an outside
+ * party, or lost.
+ */
 function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {
@@ -147,8 +147,8 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
   );
 
 /**
- * Totals the money. `bankerOf` picks the replica to read for each bank, and `callerOf` the one for each payment
- * service, which may lag.
+ * Totals the money in the system. `bankerOf` and `callerOf` choose which replica to read for each bank and each payment
+ * service.
  */
 export function moneyBy(
   scenario: Scenario,
@@ -157,7 +157,7 @@ export function moneyBy(
 ): Money | null {
   const spentCredits: SpentCredit[] = [];
   const postings = new Map<OperationId, Posting>();
-  /** The bank of each posting that is on hold. */
+  /** By posting id: the bank that has the amount on hold. */
   const holders = new Map<OperationId, string>();
   const changes = new Map<Key, number>();
   let [onAccounts, atFirst] = [0, 0];

@@ -1,4 +1,4 @@
-/** The complete set of engine components. plain-parts.ts has the Raft-only set. */
+/** All engine components. plain-parts.ts has the Raft-only subset. */
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
 import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';

@@ -13,8 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // In a built-in multi-step payment, the payer's account must record each change's result and accept every action
-  // that the payment calls.
+  // Check that each payer's bank account records the result of every change and supports every action that the payment
+  // calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);

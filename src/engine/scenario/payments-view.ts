@@ -28,7 +28,7 @@ export interface PaymentTally {
   /** When the switch last got a bank's final reply for a pending payment; 0 if it has got none. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts of the payments that do not involve the bank with the most timeouts, made since that bank's first
+   * Counts of payments that do not involve the failing bank (the one with the most timeouts), made since its first
    * timeout. Null if no bank timed out.
    */
   readonly bystanders:
@@ -51,7 +51,7 @@ export interface TrackedPayment extends Pick<
   readonly from: Key;
   readonly to: Key;
   readonly amount: number;
-  /** Null if the payment was never pending. */
+  /** What the client has learned from status checks; null if the payment was never pending. */
   readonly learned: PendingPaymentStatus | null;
   /** Number of this client's earlier payments that are still pending. */
   readonly earlier: number;
@@ -85,8 +85,8 @@ export interface PaymentsView {
   readonly tally: PaymentTally;
   readonly banks: readonly BankView[];
   /**
-   * By replica index, the number shown on the map: a bank's balance of `account`, or the payment switch's open
-   * payments. Null if the replica is down or is neither.
+   * The number that the map shows for each replica: a bank's account balance, or the payment switch's count of
+   * unfinished payments. Null for other or crashed replicas.
    */
   readonly signs: readonly (number | null)[];
   /** The last payment of each user-driven client that has made one, by client id. */

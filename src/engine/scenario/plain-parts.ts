@@ -55,7 +55,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** This request check is not needed: the Raft-only engine has only wallets, which accept every payment request. */
+  /** Null: the Raft-only engine has only wallets, which accept every payment, so requests need no check. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

@@ -1,4 +1,4 @@
-/** Connects services' policies (protocol/policy/) to a run, and validates them. */
+/** Validates services' adaptive consistency policies (protocol/policy/) and connects them to a run. */
 import { PolicyLog } from '../event-log/policy-log.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Protocol, ProtocolTypes } from '../model.ts';
@@ -35,7 +35,7 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** The record with `powers` that follow the rule in force at each of the service's `replicas`. */
+  /** Wraps `record` so that `powers` (who can read and write) reflects each replica's active policy rule. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));
@@ -52,7 +52,7 @@ export const policies = {
   },
 };
 
-/** Why `mode` cannot carry out the rule, as the rule's field and the kind of conflict; null if it can. */
+/** Why a policy rule cannot work in `mode`, as the rule's field and the kind of conflict; null if it can. */
 function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   const record = RECORDS[modePreset(mode).protocol]!;
   const level = (['read', 'write'] as const).find((field) => rule[field] !== undefined);
@@ -64,11 +64,11 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   return null;
 }
 
-/** True if the service could follow its policy in `mode`. */
+/** True if the service's adaptive policy would work in `mode`. */
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
-/** Checks that `mode`, which the field `modePath` sets, can carry out every active rule of the service at `path`. */
+/** Checks that every active policy rule of the service at `path` works in `mode`, set at `modePath`. */
 export function checkPolicyMode(
   service: ServiceSettings,
   path: string,
@@ -102,7 +102,7 @@ function checkRule(rule: PolicyRule, hosts: readonly string[], path: string) {
     : null;
 }
 
-/** Checks a service's policy. `setup` is that of the service's own protocol. */
+/** Validates a service's adaptive policy. `setup` is the setup of the service's configured protocol. */
 export function checkPolicy(
   service: ServiceSettings,
   setup: ProtocolSetup,

@@ -60,8 +60,8 @@ export function resolveService(
 }
 
 /**
- * Resolves a service in `mode`, as after a switch. Read and write levels set on a tunable service are dropped in
- * other modes, where they could make AP refuse requests. Levels set on any other service apply in every mode.
+ * Resolves a service as if switched to `mode`. Leaving Tunable mode drops the user's read and write levels, which could
+ * make AP refuse requests.
  */
 export function resolveServiceInMode(
   id: string,

@@ -82,10 +82,10 @@ function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
   return record.readsAlone?.(protocolSetup(service, scenario)) === true;
 }
 
-/** The invariants that rest on which replicas an operation waits for. */
+/** The invariants that depend on which replicas an operation waits for (its quorum). */
 const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend', 'nothing-lost'];
 
-/** True if the run has turned on or changed a rule that lets a replica wait for other replicas than the service says. */
+/** True if the run enabled or changed a policy rule that overrides the quorums or forces a takeover. */
 const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
   activeRules(is.policy).some(
     (rule) =>
@@ -93,12 +93,15 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
-/** True if the run has changed a setting of service `id` on which the invariant depended in the scenario `before`. */
+/**
+ * True if the run changed service `id`, compared with the scenario `before`, so that the invariant is no longer
+ * guaranteed.
+ */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
-  // A log orders all changes, so the merge settings do not matter.
+  // A replicated log orders all changes, so conflict resolution settings do not matter.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
   if (name === 'not-below-zero')
@@ -113,7 +116,7 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
   'not-below-zero',
 ]);
 
-/** True if a Raft log has forked, by an intervention or by a replica's own decision. */
+/** True if a forced takeover, by the user, a script or a policy, has forked a Raft log. */
 export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 
@@ -123,7 +126,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Play
   const ids = Object.keys(scenario.services);
   const strategy = String(strategyOf(run));
   const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
-  // A strategy answers for the takeovers that its scenario contains, but not for the user's.
+  // A strategy's guarantee covers takeovers scripted in its scenario, but not those the user forces.
   if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
     return false;
   const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);

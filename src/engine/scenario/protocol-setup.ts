@@ -10,8 +10,8 @@ import type { Scenario } from './types.ts';
 const nothingRuns = (): number => 0;
 
 /**
- * Builds a service's `ProtocolSetup`. `protocol` selects whose settings to use (default: the service's). `draw`
- * is needed only to run it, and `kindOf` to run or validate it.
+ * Builds the configuration that a service's protocol is started with. Pass `draw` (randomness) to run it, and `kindOf`
+ * (each key's data type) to run or validate it.
  */
 export function protocolSetup(
   service: ResolvedService,

@@ -27,7 +27,7 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** One replica of the key, marked if it is in the least-overlapping write or read quorum. */
+/** One replica of a key, and whether it is in the write and the read quorum of the pair that overlaps least. */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -35,7 +35,7 @@ export interface QuorumReplica {
   readonly read: boolean;
 }
 
-/** Hosts on one side of a partition that can serve the same operations. */
+/** A group of hosts on one side of a partition that can all serve the same operations. */
 export interface HostGroupAbility {
   readonly hosts: readonly string[];
   readonly powers: ReadWriteAbility;
@@ -69,7 +69,10 @@ export interface QuorumAnalysis {
   readonly read: LevelRequirement;
   /** The number of replicas that any write and later read must share, unless fallbacks are used. */
   readonly shared: number;
-  /** The overlap if both are coordinated in one region. Exceeds `shared` only for LOCAL levels. */
+  /**
+   * Replicas that a read and a write quorum must share if both requests start in the same region. Exceeds `shared` only
+   * for LOCAL levels.
+   */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */
   readonly standIns: boolean;

@@ -1,7 +1,6 @@
 /**
- * Reconciles replies with balances in a system that approves payments before booking them. Mismatches
- * ("conflicts") are found per payment. Their amounts always add up to the total acknowledged (`told`) minus the
- * total debited (`covered`).
+ * Finds the payments whose reply disagrees with the account balances ("conflicts"). Their amounts add up to the total
+ * acknowledged minus the total debited.
  */
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
@@ -33,7 +32,7 @@ export interface Conflict {
   readonly kind: ConflictKind;
   readonly way: PaymentMethod;
   readonly key: Key;
-  /** The payment. For `below-zero`, all payments that some payer had not seen, in order. */
+  /** The payments involved: one, or for an overdraft (`below-zero`) the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
   /** This conflict's contribution to the gap between the total acknowledged and the total debited. */
   readonly rupees: number;

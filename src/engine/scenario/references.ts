@@ -24,7 +24,7 @@ import { checkPayments } from './payment-references.ts';
 import { checkServices } from './service-references.ts';
 import type { ClassLatencies, Run, Scenario } from './types.ts';
 
-/** These checks are independent: a problem found by one cannot make another fail. */
+/** Validation checks that do not rely on one another, so each can run even if another has found a problem. */
 const CHECKS: readonly ((scenario: Scenario, names: ScenarioIds) => ValidationFailure | null)[] = [
   checkUnique,
   checkFibres,

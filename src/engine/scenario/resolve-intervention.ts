@@ -99,7 +99,7 @@ function resolve(
     }
     case 'takeover':
     case 'transfer': {
-      // The new leader always votes.
+      // Always include the new leader (`host`) among the voters.
       const voters = [act.host, ...(act.hosts ?? [])];
       const { service, all } = serviceWith(scenario, act.service, voters);
       const members = act.hosts ? replicasOn(all, voters) : null;
@@ -148,7 +148,7 @@ function resolveMessage(
   };
 }
 
-/** Resolves a client move to a slot. Slots number the replicas of all services in scenario order. */
+/** Resolves a client's `move` to its new replica's `Slot`, an index over all services' replicas. */
 function resolveMove(
   scenario: Scenario,
   { at, client: id, host }: Extract<Intervention, { kind: 'move' }>,

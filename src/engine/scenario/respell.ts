@@ -22,7 +22,7 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** By reference field name: a function that finds the declared name matching a text. */
+/** Maps the name of a field that refers to an id to a lookup from the typed text to the declared id. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>

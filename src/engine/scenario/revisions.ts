@@ -50,7 +50,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
 /** Every data type with a size limit holds at least this many entries. */
 const GUARANTEED_ENTRIES = 500;
 
-/** True if the run may make enough changes to fill one key. Text counts by characters. */
+/** True if the run may make enough changes to reach a key's size limit. Each character of a text counts as one. */
 function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
@@ -72,13 +72,13 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
 
 /** Each behaviour change: the first revision that has it, and a test of whether it affects a run. */
 const DIFFERENCES = {
-  /** `move` relocates the client itself to the new site. */
+  /** Since revision 2, `move` also relocates the client to the new host's site. */
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
-  /** A coordinator that asks only some replicas picks the nearest by measured round trip. */
+  /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
-  /** Stored hints never expire; no new ones are added after the hint window. */
+  /** Since revision 3, stored hints never expire; no new ones are added after the hint window. */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
-  /** Read repair is blocking if the mode says so and the service does not override it. */
+  /** Since revision 3, read repair is blocking in the modes that specify it, unless the service overrides that. */
   'repair-first': {
     since: 3,
     meets: ({ services }) =>
@@ -105,7 +105,10 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** With the real systems' defaults (`asShipped`), hints wait for the handoff timer even after their owner returns. */
+  /**
+   * Since revision 4, under the real systems' defaults (`asShipped`), hinted handoff waits for its timer even if the
+   * target replica is back.
+   */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** A Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
@@ -114,14 +117,14 @@ const DIFFERENCES = {
   },
   /** A CRDT change is on its coordinator's disk before it is sent. */
   'disk-first': { since: 5, meets: (played) => merging(played).length > 0 && hasDisks(played) },
-  /** With client timestamps, CRDT changes are still counted by replica. */
+  /** Even with client-assigned timestamps, CRDT changes are attributed to the replica that made them. */
   'merged-by-replica': {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
   /**
-   * A refusal because a replica has reached its spending limit or used up its share counts as `failed`. Both
-   * limits also apply to a negative `add`.
+   * Since revision 5, a request that exceeds a replica's spending limit or share of a stock counts as `failed`, and a
+   * negative `add` is limited too.
    */
   'limits-fail': {
     since: 5,

@@ -311,7 +311,10 @@ export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | 
   return named.ok ? null : named.problem;
 }
 
-/** Validates a scenario but not its list of strategies, for use once a run has applied the strategy it chose. */
+/**
+ * Validates a scenario except for its `strategies` (named sets of settings), which no longer matter once one has been
+ * applied.
+ */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;

@@ -1,11 +1,11 @@
-/** Tells whether a service runs Paxos. */
+/** Helpers that decide whether a service uses Paxos (a SERIAL or LOCAL_SERIAL consistency level). */
 import { isSerial } from '../validation/level.ts';
 import type { SerialLevel } from '../validation/level.ts';
 import { mergesAny } from './kinds.ts';
 import { modePreset, resolveServiceInMode } from './presets.ts';
 import type { Mode, ServiceSettings } from './types.ts';
 
-/** The serial level that the service has in `mode`; null if it has another, or if the mode ignores levels. */
+/** The service's Paxos level in `mode`; null if its write level is not serial or the mode ignores levels. */
 export function serialLevelIn(
   service: ServiceSettings,
   mode: Mode = service.mode,

@@ -49,7 +49,10 @@ export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   return explicit.ok ? ownNumbers(explicit.value) : [];
 }
 
-/** Applies the run's strategy, mode and settings. `bare` first drops a built-in scenario's protocol settings. */
+/**
+ * Applies the run's strategy, mode and settings to its scenario. `bare` first removes a built-in scenario's protocol
+ * options, so that defaults apply.
+ */
 function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
   const base = baseOf(run);
   if (!base.ok) return base;

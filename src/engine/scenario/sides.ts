@@ -33,7 +33,7 @@ function nameOf(scenario: Scenario, hosts: readonly string[]): string {
   return directionOf(scenario, hosts, named.name) ?? places;
 }
 
-/** Each compass direction's coordinate function, in the order in which they are tried. */
+/** For each compass direction, a site's coordinate along it. Directions are tested in this order. */
 const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   north: ({ lat }) => lat,
   south: ({ lat }) => -lat,
@@ -41,7 +41,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** A direction in which these hosts lie beyond all others, preferring `claimed`; null if there is none. */
+/** A compass direction in which these hosts lie beyond all others, preferring `claimed`; null if none. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
@@ -93,7 +93,7 @@ export function strandedSites(scenario: Scenario, cut: readonly string[]): reado
   return [...new Set(stranded.map(({ site }) => site))];
 }
 
-/** A side with its request counts. A side without hosts has only clients, cut off from all replicas. */
+/** A partition side with its request counts. A side with no hosts holds only cut-off clients. */
 export interface NamedSide extends Side, Availability {
   readonly id: number;
 }

@@ -82,13 +82,13 @@ export interface HostFault {
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** The waiting room: requests let in per second (0 means no limit), how many wait, and their clients. */
+  /** The waiting room (admission queue): requests admitted per second (0 = unlimited), its length and its clients. */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];
-  /** The clients whose first try was not answered, and who have not finished trying. */
+  /** The clients that are still retrying a request whose first attempt went unanswered. */
   readonly retrying: readonly ClientId[];
-  /** The workloads' requests that were not made because their client was still trying an earlier one. */
+  /** Number of workload requests skipped because their client was still retrying an earlier one. */
   readonly skipped: number;
 }
 
@@ -128,7 +128,7 @@ export interface Simulation {
   readonly notes: readonly NoteRecord[];
   /** Times of protocol events and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led'>;
-  /** Every change that a policy has made so far, oldest first. */
+  /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
@@ -160,25 +160,25 @@ export interface Simulation {
   mode(service: string): Mode;
   keepers(service: string, key: Key): readonly string[];
   /**
-   * Voter groups for a key, as known to the hosts in `among`; a decision needs a majority of each group. Each side
-   * of a partition may know a different configuration. Under Dynamo, the key's replicas.
+   * The groups of hosts from each of which a decision on `key` needs a majority, as known to the hosts in `among`.
+   * Under Dynamo, the key's replicas.
    */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /**
-   * Which operations each of the service's hosts in `joined` could serve if it reached only those hosts. Null
-   * under Raft: use `deciders` there.
+   * Which operations each host in `joined` could serve if that group were cut off from the rest. Null under Raft (see
+   * `deciders`).
    */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** The replica's state for the inspector, or undefined while the replica is down. */
   inside(slot: number): ReplicaInspection | undefined;
-  /** The blocks of a service's running replicas, by host. Empty unless it agrees on blocks. */
+  /** The blocks of a service's running replicas, by host. Empty unless it runs a blockchain protocol. */
   blocks(service: string): ReadonlyMap<string, ReplicaBlocks>;
   /** Messages in flight, plus those lost within the last `recentDeaths` (at most 2 s). */
   flights(recentDeaths: Micros): readonly Flight[];
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
   readonly congestion: Congestion;
-  /** The id of the first try of this operation's request; undefined if that request was never retried. */
+  /** The operation id of this request's first attempt; undefined if the request was never retried. */
   firstTry(id: OperationId): OperationId | undefined;
   /** Position of each link's cut in per mille, or -1 if intact. Indexed like scenario.fibres. */
   readonly cuts: readonly number[];

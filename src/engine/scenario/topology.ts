@@ -125,8 +125,8 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: after a mode switch, messages are still sized by the original protocol, so the new protocol's
-  // count as about one header.
+  // Simplification: sizes come from the run's first protocol, so after a mode switch the new protocol's messages count
+  // only as a header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES
@@ -134,7 +134,7 @@ function networkOf(
   return { sites: sites.length, fibres, paths, detectionDelay, bytes };
 }
 
-/** `seed` determines the run's random initial conditions. */
+/** Resolves a scenario's ids to indexes. `seed` determines the run's random initial conditions. */
 export function buildTopology(scenario: Scenario, seed: number, parts: EngineParts): Topology {
   const siteIndex = indexOf(scenario.sites);
   const hostIndex = indexOf(scenario.hosts);

@@ -18,8 +18,8 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 export const ENGINE_REVISION = 5;
 
 /**
- * Message class for latency lookup. Replies that share a class with their request get a `-reply` class.
- * `copy-reply` acknowledges a replicated write and defaults to the latency of `answer`.
+ * The kinds of message that can each have their own latency. `copy-reply` is the acknowledgement of a replicated write;
+ * its latency defaults to that of `answer`.
  */
 export type LatencyClass =
   | MessageClass
@@ -50,7 +50,7 @@ export interface Site {
 
 export interface Fibre {
   id: string;
-  /** Site ids. */
+  /** The ids of the sites at the link's two ends, `a` and `b`. */
   a: string;
   b: string;
   /** One-way latency in both directions. Routing uses only this value. */
@@ -62,8 +62,8 @@ export interface Fibre {
   /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
   loss?: number;
   /**
-   * Probability (0..1) that a host-to-host message whose first hop is this link arrives twice. Forwarded requests
-   * and their replies are never duplicated, so "failed" stays definite.
+   * Probability (0..1) that a message between hosts, starting on this link, arrives twice. Forwarded requests and their
+   * replies are exempt, so a request reported as failed never takes effect.
    */
   duplication?: number;
   /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
@@ -104,7 +104,7 @@ export interface ServiceSettings extends ProtocolSettings {
   keys?: Record<Key, KeySettings>;
   /** How clients poll the status of a pending payment. Undefined means that they check only when the user asks. */
   checks?: Checks;
-  /** How its clients try again after a refusal or timeout. Each try has a deadline of its own. */
+  /** How the service's clients retry after a refusal or timeout. Each attempt has its own deadline. */
   retry?: RetryPolicy;
   /** `read`, `write`, `quorum` and `readRepair` override the mode's preset. */
   read?: ConsistencyLevelName | number;
@@ -144,7 +144,7 @@ export interface ClientSettings {
   deadline: Micros;
   /** True if the client's on-screen phone offers only reads, as for someone viewing a station's display board. */
   onlyReads?: boolean;
-  /** Its reads go to the leader even if the service reads locally. */
+  /** If true, this client's reads go to the leader even if the service normally reads locally. */
   linearizableReads?: boolean;
   /** How often to retry a failed operation before the deadline; 0 = never. */
   retries?: number;
@@ -172,7 +172,7 @@ export interface Workload {
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** Undefined means until the end of the run. */
+  /** When the workload stops. Undefined means at the end of the run. */
   end?: Micros;
   keys: Key[];
   /** Integer weight of each key. Undefined means uniform. */
@@ -204,11 +204,11 @@ export interface Crowd {
   /** Number of background clients; 0 means none. */
   size: number;
   /**
-   * If true, background clients are numbered before the scenario's own, so that adding a named client does not
-   * change their random requests.
+   * If true, background clients get the lowest client indexes. Random draws depend on the index, so adding another
+   * client then leaves their requests unchanged.
    */
   first?: boolean;
-  /** Defaults to the scenario's first service. */
+  /** The service that the background clients use. Defaults to the scenario's first. */
   service?: string;
   /** Sites and coordinators, assigned round-robin. Defaults to the hosts of the service. */
   at?: { site: string; host: string }[];
@@ -223,7 +223,7 @@ export interface Crowd {
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** Undefined means until the end of the run. */
+  /** When the background clients stop. Undefined means at the end of the run. */
   end?: Micros;
   readShare: number;
   payMin: number;
@@ -264,7 +264,7 @@ export interface Scenario {
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
   crowd?: Crowd;
-  /** One queue in front of all clients, which lets in `rate` requests a second. 0 or absent means no limit. */
+  /** An admission queue for all clients, admitting `rate` requests per second. 0 or absent means no limit. */
   waitingRoom?: { rate: number };
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
@@ -279,8 +279,8 @@ export interface Scenario {
    */
   shown?: ScenarioFocus;
   /**
-   * The system that it belongs to: the name of a built-in one, or all of its record but the scenario, or
-   * `{ variantOf }` with a scenario that has one of those. A resolved scenario does not have it.
+   * The case study (demos, metrics and text) for this scenario: a built-in one's name, an inline definition, or `{
+   * variantOf }` to use another scenario's. Removed on resolving.
    */
   system?: string | Record<string, unknown>;
 }
@@ -332,8 +332,9 @@ export type Intervention =
   /** Sets the host's clock, used for timestamps, to true time plus `offset` microseconds. */
   | { kind: 'skew'; at: Micros; host: string; offset: Micros }
   /**
-   * Sets `fibres.ID.loss` (0..1), `fibres.ID.extra` (µs added one way) or `hosts.ID.disk` (µs added per sync).
-   * Affects only messages and syncs that start later. `waitingRoom.rate` opens the waiting room, or with 0 lifts it.
+   * Sets `fibres.ID.loss` (0..1), `fibres.ID.extra` (µs added one way) or `hosts.ID.disk` (µs added per sync). Affects
+   * only messages and syncs that start later. `waitingRoom.rate` limits admitted requests per second; 0 removes the
+   * limit.
    */
   | { kind: 'set'; at: Micros; path: string; value: number }
   /** The links get 3 times the latency and 5% more loss. They also flap, losing messages while down. */
@@ -349,8 +350,8 @@ export type Intervention =
    */
   | { kind: 'members'; at: Micros; service: string; hosts: string[] }
   /**
-   * Forces `host` to lead `hosts` (default: only itself) with the log that it has, after `delay`. Writes that it
-   * lacks are rolled back. Dynamo ignores it.
+   * Forced failover: after `delay`, `host` becomes leader of `hosts` (default: only itself) with its current log.
+   * Writes that it lacks are rolled back. Dynamo ignores it.
    */
   | {
       kind: 'takeover';
@@ -360,7 +361,10 @@ export type Intervention =
       hosts?: string[];
       delay?: Micros;
     }
-  /** Asks the leader to hand over to `host`, with `hosts` as the voters afterwards. Loses nothing. Dynamo ignores it. */
+  /**
+   * Asks the leader to transfer leadership to `host`, with `hosts` as the new voters. No write is lost. Dynamo ignores
+   * it.
+   */
   | { kind: 'transfer'; at: Micros; service: string; host: string; hosts?: string[] }
   /**
    * Switches the service's mode. Each replica converts its own state independently, on recovery if it is down or
@@ -368,8 +372,8 @@ export type Intervention =
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
   /**
-   * The user replies in the host's place: this rejects the client's next request, or returns the value `tells` to
-   * its next read.
+   * Lets the user play the host: the client's next request is rejected or, if `tells` is set, its next read returns
+   * that value.
    */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
@@ -395,9 +399,8 @@ export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boo
 export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
 
 /**
- * Identifies a message by its purpose, so that an intervention carries over between modes. Message numbers and
- * random-draw keys differ by mode, but a client's operation i does not. So dropping a payment's reply works in
- * every mode, while dropping a forward to the leader is a no-op in leaderless modes.
+ * Identifies a message by its purpose, such as "the reply to this client's third operation". Unlike a message id, this
+ * still finds the message when the run is replayed in another mode.
  */
 export interface MessageName {
   class: MessageClass;

@@ -4,8 +4,8 @@ import { delayRangeOf } from './model-card.ts';
 import type { LatencySpec } from './types.ts';
 
 /**
- * Number of samples, taken at evenly spaced draws. They still need sorting, because a mixture yields its
- * components one after another.
+ * Number of latency samples, taken by passing evenly spaced values in place of random ones. The results must be sorted,
+ * as a mixture distribution is not monotonic.
  */
 const DRAWS = 2000;
 

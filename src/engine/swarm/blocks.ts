@@ -1,18 +1,18 @@
-/** Random runs of the protocols that agree on blocks, and the check of a chain that they share. */
+/** Random test runs for the blockchain protocols, and the chain check that they share. */
 import { SECOND } from '../model.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
 import type { LedgerBlock } from '../protocol/blocks.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../scenario/types.ts';
 import type { Dice } from './dice.ts';
 
-/** Low enough that many payments compete for the last rupees. */
+/** Initial balance, low enough that many payments compete for the last rupees. */
 const BALANCE = 40;
-/** Time for several rounds with a Byzantine proposer, or for many more blocks than a payment waits for. */
+/** Long enough for several rounds with a Byzantine proposer, or far more blocks than a payment needs. */
 const PATIENCE = 8 * SECOND;
 
 /**
- * Replaces a drawn run's service and thins out its requests, since each costs a block. After the recovery each client
- * asks once more, with time to be answered.
+ * Converts a random run to a blockchain protocol, with fewer requests since each costs a block. After recovery, each
+ * client sends one more request, with time to get a reply.
  */
 export function withBlocks(
   scenario: Scenario,
@@ -24,7 +24,7 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // One client deposits, so that a declined payment could succeed if it were applied again.
+    // One client deposits money, so that a declined payment, if a bug applies it again, can succeed and be detected.
     const workload = {
       ...drawn,
       keys,
@@ -50,8 +50,8 @@ export function withBlocks(
 }
 
 /**
- * Every link loses this share of its messages, until the repair. A block takes milliseconds, so other faults rarely
- * begin between its votes.
+ * Makes every link lose `share` of its messages until faults are repaired. A block takes milliseconds, so other faults
+ * rarely start between its votes.
  */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(
@@ -61,8 +61,8 @@ function withLosses(scenario: Scenario, share: number): Scenario {
 }
 
 /**
- * The balances after a chain, computed without the state machine. A payment that does not fit is declined, and counted
- * in `overspent`. Null if the chain holds a request twice.
+ * Reference model: the balances after a chain, computed without the state machine. A payment above the balance is
+ * declined and counted in `overspent`. Null if a request appears twice.
  */
 export function replayChain(chain: readonly LedgerBlock[], initial: Readonly<Record<Key, number>>) {
   const balances = new Map(Object.entries(initial));

@@ -16,8 +16,8 @@ export interface Bug {
   /** The mergeable data type that the bug needs, if any. */
   readonly kind?: KeySettings['kind'];
   /**
-   * Holds only settings and a fault mix, never a seed or schedule, because random testing must find the bug by
-   * itself.
+   * Constraints on the random runs that look for this bug. Never a seed or a fault schedule, so that random testing has
+   * to find the bug itself.
    */
   readonly profile: Profile;
 }

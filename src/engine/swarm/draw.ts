@@ -112,8 +112,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Add clock drift only under Raft, where it tests leases. Under Dynamo it would only mean that fewer properties
-  // can be checked.
+  // Add clock drift only under Raft, to test leases. Under Dynamo it would just disable the checks that assume accurate
+  // clocks.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -261,10 +261,10 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
   };
 }
 
-/** Numbers of replicas to draw from. Four tolerate one Byzantine replica, and seven two. */
+/** Replica counts to draw from, by protocol type. 4 replicas tolerate one Byzantine replica; 7 tolerate two. */
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
-/** Draws the settings of both protocols that agree on blocks; the service's mode uses one of them. */
+/** Draws random settings for both blockchain protocols; the service's mode selects one of them. */
 function onBlocks(scenario: Scenario, dice: Dice, profile: Profile): Scenario {
   const own = {
     nakamoto: { blockInterval: 300 * MS, confirmations: dice.between(1, 3) },
@@ -303,8 +303,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     name: `swarm-${seed}`,
     duration: END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
-    // Half of all runs use the harsher datagram transport, because TCP retransmits and so loses messages for good
-    // only at cuts.
+    // Half of all runs use datagrams, so that lossy links really lose messages; TCP would retransmit them.
     ...(new Dice(seed, 5).chance(50) && { transport: 'datagram' }),
     sites,
     fibres,

@@ -34,7 +34,7 @@ export function applicableProperties(scenario: Scenario): {
       pays === (paying === true) &&
       (kind === 'liveness' || merges === (merging === true)) &&
       (afterSwitch === true || !faults.has('switch')) &&
-      // A takeover gives up Raft's guarantees on purpose.
+      // Skip Raft's properties after a forced takeover, which deliberately gives up its guarantees.
       (modePreset(mode).agreesBy !== 'log' || !faults.has('takeover')) &&
       given(knobs),
   );

@@ -8,7 +8,7 @@ import type { RaftInvariants } from './raft/invariants.ts';
 export interface SwarmObservation {
   readonly simulation: Simulation;
   readonly invariants: RaftInvariants;
-  /** The names of the properties that another protocol's observer has seen violated. */
+  /** Names of the properties that a non-Raft protocol's observer has found violated. */
   readonly broken: ReadonlySet<string>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Scenarios copied from a built-in system before they could name it have no field `system`. The page lends them
- * the parts of the system that they resemble.
+ * Older copies of built-in scenarios have no `system` field naming their case study. This module finds the most similar
+ * built-in case study and reuses its parts.
  */
 import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
@@ -16,19 +16,19 @@ const keyGroupsOf = (service: ServiceSettings | undefined): string =>
     .toSorted()
     .join();
 
-/** Whether both have a service with the same id and the same groups of keys. */
+/** True if both scenarios have a service with the same id and the same key groups. */
 const shareService = (a: Scenario, b: Scenario): boolean =>
   Object.entries(a.services).some(
     ([id, service]) => service.keys && keyGroupsOf(service) === keyGroupsOf(b.services[id]),
   );
 
-/** The number of clients that only one of them has. */
+/** The number of clients that are in only one of the two scenarios. */
 function distance(a: Scenario, b: Scenario): number {
   const ids = [...a.clients, ...b.clients].map(({ id }) => id);
   return 2 * new Set(ids).size - ids.length;
 }
 
-/** The system's strategies that work in this scenario, and the scenario's own. */
+/** Returns the scenario with those strategies of the case study `known` that work in it added to its own. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -37,7 +37,10 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   return { ...scenario, strategies: { ...Object.fromEntries(fitting), ...scenario.strategies } };
 }
 
-/** `hasStory`: it still has the system's name and strategies, so the system's tries and sentences are about it. */
+/**
+ * Finds the built-in case study most similar to a scenario. `hasStory` is true if its demos apply too, because the
+ * scenario has the same name and strategies.
+ */
 export function borrowedSystem(
   scenario: Scenario,
 ): (Carried & { readonly hasStory: boolean }) | undefined {
@@ -52,7 +55,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // The system's views must not hide the scenario's further services.
+  // Add a view for each service that the case study lacks, so that it is not hidden.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

@@ -1,6 +1,6 @@
 /**
- * Embeds a case study (`SystemRecord`) in its scenario, whose `system` field holds the rest of the record. Links,
- * run files, storage and the editor handle scenarios, so they can then handle case studies too.
+ * Stores a case study (`SystemRecord`) inside its scenario's `system` field, so that links, files and the editor, which
+ * handle only scenarios, can carry it too.
  */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
@@ -22,10 +22,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/**
- * Rebuilds the unvalidated case study file from a scenario and the rest of the record. Drops `freePlay` (start
- * without a timeline) if the scenario has a timeline.
- */
+/** Rebuilds a case study file, unvalidated, from its scenario and its other fields (`rest`). */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -52,8 +49,8 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
 }
 
 /**
- * Maximum rounds of dropping invalid items. Dropping a metric invalidates the sentences that use it, and then the
- * demos that use those, so a few rounds are needed.
+ * Maximum passes that remove invalid items from a case study. Removing a metric can invalidate a sentence, and that in
+ * turn a demo.
  */
 const ROUNDS = 8;
 
@@ -65,7 +62,10 @@ export interface Carried {
   readonly reduced: readonly string[];
 }
 
-/** The scenario that this one is a variant of, as a grid's cell is: its `system` is `{ variantOf }`. Else itself. */
+/**
+ * If the scenario is a variant of another (`system.variantOf`), returns that other scenario; otherwise the scenario
+ * itself.
+ */
 export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   const system = typeof scenario === 'string' ? undefined : scenario.system;
   const base = isFields(system) ? system['variantOf'] : undefined;
@@ -74,7 +74,7 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** A built-in scenario's name, or the rest of a record. */
+/** A scenario's `system` field: a built-in name, or an inline case study without its scenario. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
@@ -89,9 +89,9 @@ export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
 
 export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
-  /** The first reason why a part, or the whole system, was left out. */
+  /** The first problem that caused part or all of the case study to be dropped. */
   readonly problem: Problem | undefined;
-  /** The parts left out, such as `tries.ID`. Empty if the whole system was. */
+  /** Paths of the dropped parts, such as `tries.ID`. Empty if the whole case study was dropped. */
   readonly omitted: readonly string[];
 }
 
@@ -104,7 +104,7 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
   return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
 }
 
-/** Why `scenario.system` leads to no system: a name that is unknown, or a base that does not parse. */
+/** Why `scenario.system` resolves to no case study: an unknown name, or an invalid base scenario. */
 function baseProblem({ system }: Scenario): Problem | undefined {
   const base = isFields(system) ? system['variantOf'] : system;
   const path = isFields(system) ? 'variantOf' : 'system';
@@ -119,7 +119,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/** `systemOf`, with what it left out and why. */
+/** Like `systemOf`, but also reports which parts of the case study were dropped and why. */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
@@ -139,7 +139,7 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
       const carried = { record: system, ...builtIn, reduced: [...reduced] };
       return { carried, problem, omitted: [...omitted] };
     }
-    // A problem of the whole system has no part that could be left out.
+    // A problem with an empty path concerns the whole case study, so dropping a part cannot fix it.
     const ofWhole = problems.find(({ path }) => path === '');
     if (ofWhole) return { carried: undefined, problem: ofWhole, omitted: [] };
     problem ??= problems[0];

@@ -8,7 +8,7 @@ export const DEFAULT_CHOICE = 'default';
 /** A setting with a few named values, which can be combined with any mode or strategy. */
 export interface Slider {
   readonly id: string;
-  /** Its steps are amounts of one thing, the least first, and are shown as a range input. */
+  /** Set if the steps are increasing amounts of one quantity, to be shown as a range input. */
   readonly ordered?: true;
   /**
    * The slider's positions. One without settings leaves the scenario unchanged. A setting with the path `strategy`
@@ -37,7 +37,7 @@ interface ViewControls {
 export interface View extends ViewControls {
   readonly service: string;
   readonly key: string;
-  /** What the phones offer to pay, add or set. Absent: what is usual for the kind of data. */
+  /** The amounts that clients' phone screens offer to pay, add or set. Defaults depend on the data type. */
   readonly amounts?: readonly number[];
 }
 

@@ -175,7 +175,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // A condition takes the name of an outcome literally, so it would never hold.
+    // Reject a metric named like an outcome (such as `ok`): conditions would read the name as a literal.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);

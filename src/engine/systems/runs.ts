@@ -81,8 +81,8 @@ function crashLeader(
 }
 
 /**
- * The time up to which the claim can share a simulation with other claims: before any leader crash, polling or
- * measurement of its own.
+ * The time up to which one simulation can be shared between claims: until this claim first crashes a leader, polls a
+ * metric or is measured.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -91,8 +91,8 @@ export function startOf(system: SystemRecord, claim: Claim): number {
 }
 
 /**
- * Measures a claim in the simulation `begun`, which must have reached `startOf` and is not modified. Returns NaN,
- * which lies in no range, if the metric has no value or the awaited condition never occurred.
+ * Measures a claim's metric, continuing from the simulation `begun` without modifying it. Returns NaN, which fails the
+ * claim, if nothing could be measured.
  */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;

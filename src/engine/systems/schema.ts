@@ -142,7 +142,7 @@ const action = v.variant('kind', [
   ...Object.values(pageActions),
 ] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<Action>;
 
-/** The page plays no run beyond `LIMITS.played`. */
+/** A time up to `LIMITS.played`, the longest that the app plays a run. */
 const played = micros(0, LIMITS.played);
 const step = fieldsOf<TryStep>({
   after: played,

@@ -1,28 +1,35 @@
-/** Resolves the runs that a system can ask for, within a budget: a link's system is checked on the main thread. */
+/**
+ * Resolves and caches a case study's scenarios. Their number is capped, since one from a share link is validated on the
+ * main thread.
+ */
 import type { Parsed } from '../validation/problem.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Distinct combinations of variant, mode and settings. A strategy is a setting. */
+/** Maximum number of distinct combinations of variant, mode and settings (including the strategy). */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}
 
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
-/** Serves one system, and what remains of it as broken parts are left out. */
+/**
+ * Caches one case study's resolved scenarios. Entries stay valid when validation removes parts of the case study and
+ * retries.
+ */
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
 
-  /** Throws `TooManySetups` past the budget. */
+  /** Resolves a run's scenario. Throws `TooManySetups` beyond `SETUPS_MAX` distinct combinations. */
   resolve(
     system: SystemRecord,
     { mode, settings }: RunChoices,
     variant?: string,
   ): Parsed<Scenario> {
-    // The timeline is the only part of the scenario that can be left out.
+    // The key includes the timeline's length because validation may remove timeline entries; the rest of the scenario
+    // never changes.
     const key = JSON.stringify([system.scenario.timeline.length, variant, mode, settings]);
     let found = this.resolved.get(key);
     if (!found) {

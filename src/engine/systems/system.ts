@@ -50,7 +50,7 @@ export interface Claim extends Setup {
   /** The key of the claim's description in the case study's text. */
   readonly id: string;
   readonly reading: string;
-  /** When the claim is measured. Absent means the end of the run. */
+  /** When the metric is measured. Absent means at the end of the run. */
   readonly at?: Micros | Poll;
   /** The claimed values. An exact value must hold in every run; a range must contain the mean and 97% of the runs. */
   readonly range: Range;
@@ -90,14 +90,14 @@ export type Topic = (typeof TOPICS)[number];
 /** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
-  /** Its group in the gallery. Every built-in case study has one. */
+  /** The topic under which the gallery lists this case study. Every built-in one has a topic. */
   readonly teaches?: Topic;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, the page and `simulate` start without the scenario's timeline, which is then used only for claims and
-   * the gallery preview.
+   * If set, interactive runs start without the scenario's scripted timeline, which is then used only for checking
+   * claims and for the gallery preview.
    */
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */

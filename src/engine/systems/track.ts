@@ -1,6 +1,6 @@
 /**
- * A client that travels in a straight line at a constant speed. Its workload writes the time (`writesTime`), so each
- * value stands for where it was at that time.
+ * A moving client, travelling in a straight line at constant speed. Its workload writes timestamps (`writesTime`), each
+ * of which maps to its position at that time.
  */
 export interface TrackSettings {
   readonly client: string;
@@ -8,7 +8,7 @@ export interface TrackSettings {
   readonly watcher: string;
   readonly fromSite: string;
   readonly toSite: string;
-  /** In km/h. */
+  /** The client's speed in km/h. */
   readonly speed: number;
   /** Metres already travelled when the run starts. */
   readonly start?: number;

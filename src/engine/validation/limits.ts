@@ -15,7 +15,7 @@ export const LIMITS = {
   interventions: 1000,
   settings: 128,
   strategies: 16,
-  /** Maximum rules in a service's policy. */
+  /** Maximum number of rules in a service's adaptive consistency policy. */
   rules: 16,
   /** In microseconds: one day of simulated time, one minute of latency per hop, one hour per timer. */
   duration: 86_400_000_000,

@@ -53,11 +53,11 @@ export type FieldConflictKind =
   | 'serial-sloppy'
   | 'serial-merging'
   | 'serial-age'
-  /** A mode that agrees on blocks, with a kind of data other than wallets. */
+  /** A blockchain mode is combined with a data type other than wallets. */
   | 'wallets-only'
   /** A mode switch would start Paxos on replicas that already differ. */
   | 'serial-switch'
-  /** A policy's rule sets a level to or from SERIAL, a level under Raft, or voters under Dynamo. */
+  /** An adaptive policy rule switches the consistency level to or from SERIAL, which is not allowed. */
   | 'serial-policy'
   | 'no-levels'
   | 'not-local'

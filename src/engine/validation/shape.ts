@@ -34,7 +34,8 @@ export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unkn
   if (deep !== null) return { value: data, problems: [tooDeep(deep).problem], isBuilt: false };
   const { output, issues = [] } = v.safeParse(schema, data, { message });
   const problems = new Map<string, Problem>();
-  // Inside a union, stopping early can blame another field, and the editor must show what a file would be refused for.
+  // Put `parseShape`'s error first, so that both report the same one. It stops at the first issue, and so may blame a
+  // different field.
   const first = issues.length > 0 && parseShape(schema, data);
   if (first && !first.ok) problems.set(first.problem.path, first.problem);
   for (const issue of issues) {

@@ -148,8 +148,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a normalized value that fits an option. Failing that, still return a normalized one (such as an
-  // unquoted number), so that the error message gives the allowed range.
+  // Prefer a normalized value that fits one of the union's options. Otherwise use any normalized one, so that "999" is
+  // reported as out of range, not as a string.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

@@ -53,8 +53,8 @@ export interface Inquiry {
 }
 
 /**
- * Offset added to a client index to make operation ids for polls. It lies above the ranges used for
- * service-to-service calls and their results.
+ * Offset added to a client's index when building operation ids for status polls, so that they cannot collide with other
+ * ids.
  */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
@@ -81,7 +81,7 @@ export class CheckingClients extends SimulatedClients {
   /** Each client's polling states, oldest first. The inner lists are immutable. */
   private readonly inquiries: (readonly Inquiry[])[];
 
-  /** By client, when its latest status checks were sent. */
+  /** For each client, the send times of its latest status polls. */
   private readonly checkedAt: (readonly Micros[])[];
 
   /** `original` is passed only by `clone`. */

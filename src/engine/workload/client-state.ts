@@ -1,4 +1,4 @@
-/** What a simulated client remembers, and the tokens that name its alarms. */
+/** A simulated client's state, and the tokens that identify its timers. */
 import type { Slot } from '../kernel/ports.ts';
 import { isBefore } from '../model.ts';
 import type {
@@ -18,19 +18,25 @@ export interface OpenOperation {
   readonly ordinal: number;
   readonly op: Operation;
   readonly shown: Content | undefined;
-  /** End of the current try; Infinity during a backoff and in the waiting room. */
+  /** Deadline of the current attempt and its automatic resends; Infinity during a backoff or in the waiting room. */
   deadline: Micros;
-  /** Number of earlier tries under the `retry` policy. `isInDoubt`: one with this id may have taken effect. */
+  /**
+   * Retries made so far under the `retry` policy. `isInDoubt` is true if an earlier attempt with the same id may have
+   * taken effect.
+   */
   round: number;
   isInDoubt: boolean;
-  /** Attempts sent in this try, and how many of them were definitely refused. */
+  /** Number of attempts sent in this retry round. `refused` counts those definitely refused. */
   attempts: number;
   refused: number;
   /** Time of the next attempt; Infinity means never. */
   againAt: Micros;
 }
 
-/** A workload's request, or the id of a user's. That one is already in the history, so that its phone shows it. */
+/**
+ * A request in the waiting room: a workload's operation, or just an id if the user made it, since that is already
+ * recorded in the history.
+ */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -52,7 +58,7 @@ export interface ClientState {
   replica: ReplicaId;
   /** The last content seen for each key with structured data. Replaced, never mutated. */
   shown: Readonly<Record<Key, Content>>;
-  /** The highest log position that a reply has carried; null if the service keeps no sessions. */
+  /** The highest log position seen in any reply; null if the service has no session guarantees. */
   position: LogPosition | null;
 }
 
@@ -60,7 +66,10 @@ type Alarm = 'arrival' | 'deadline' | 'retry';
 export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
-/** The waiting room's alarm, set for client 0 with an ordinal that no operation has. */
+/**
+ * Token of the waiting room's timer. It is set as a timer of client 0, with an operation number too high to collide
+ * with a real one.
+ */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 
 export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
@@ -68,7 +77,7 @@ export function advanceSession(state: ClientState, reply: Reply | null | undefin
   if (!state.position || isBefore(state.position, reply.position)) state.position = reply.position;
 }
 
-/** Adds to a read what a replica needs to decide whether it may answer from its own state. */
+/** Adds the session position and `linearizable` flag to a read, so a replica can decide whether to serve it locally. */
 export function asRead(request: Request, { position }: ClientState, linearizable = false): Request {
   if (linearizable) return { ...request, linearizable };
   return position ? { ...request, after: position } : request;

@@ -68,7 +68,7 @@ function operationOf(manual: ManualRequest): Operation {
 }
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/** More than the attempts of one try, so that each attempt of each try has random delays of its own. */
+/** Upper bound on attempts per retry round, used to give every attempt its own random delays. */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
@@ -83,9 +83,9 @@ export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
   readonly room: WaitingRoom<QueuedRequest>;
-  /** For each operation of a request whose first try was not answered, the id of that first try. */
+  /** Maps each operation of a retried request to the operation id of that request's first attempt. */
   readonly firstTries: ByOperation<OperationId>;
-  /** The workloads' requests that were not made because their client was still trying an earlier one. */
+  /** Number of workload requests skipped because their client was still retrying an earlier one. */
   skipped: number;
   private readonly states: ClientState[];
   private readonly followers: readonly ClientId[];
@@ -128,7 +128,7 @@ export class SimulatedClients implements ClientPort {
     return this.state(client).open?.id ?? null;
   }
 
-  /** The clients that are between their first try and their last. */
+  /** The clients that are currently retrying a request. */
   get retrying(): ClientId[] {
     return this.states.flatMap(({ open, repeat }, client) =>
       repeat || open?.round ? [client] : [],
@@ -190,7 +190,10 @@ export class SimulatedClients implements ClientPort {
       this.notifyFollowers(now, client, open, out);
   }
 
-  /** Ends the operation, unless it was not answered and the `retry` policy has another try under the same id. */
+  /**
+   * Ends a retry round. Closes the operation unless it is unanswered and the `retry` policy repeats it under the same
+   * id.
+   */
   private endTry(
     now: Micros,
     client: ClientId,
@@ -202,7 +205,7 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // A refusal of the last try says nothing about an earlier one that timed out.
+      // Report a timeout even if the last retry was refused: an earlier timed-out one may have taken effect.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -245,7 +248,7 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // The follower stands for the same person in another place, so it shares the session.
+    // A read-back client (`follows`) models the same user at another site, so it shares the writer's session.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
@@ -270,14 +273,14 @@ export class SimulatedClients implements ClientPort {
     return open !== null || repeat !== null;
   }
 
-  /** False if the client is busy, or has a request in the waiting room that a user's would overtake. */
+  /** False if the client is busy, or has a request in the waiting room that a new user request would overtake. */
   acceptsRequest(client: ClientId): boolean {
     return !this.isBusy(client) && !this.room.clients.includes(client);
   }
 
   /**
-   * Makes a workload's request. Without a waiting room, it ends the client's open operation, or is skipped if the
-   * client has a `retry` policy.
+   * Issues a workload's request, via the waiting room if there is one. Otherwise a busy client abandons its open
+   * operation or, if it has a `retry` policy, skips the new one.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {
@@ -301,7 +304,7 @@ export class SimulatedClients implements ClientPort {
         const { open } = this.state(client);
         if (typeof ticket !== 'number')
           this.startTry(now, client, this.record(now, client, ticket, false), out);
-        // A mode switch may have ended the user's operation while it waited.
+        // Send the user's operation only if it is still open: a mode switch may have ended it while it was queued.
         else if (open?.id === ticket) this.startTry(now, client, open, out);
       },
     );

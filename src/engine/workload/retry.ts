@@ -1,13 +1,13 @@
-/** Retries after a refusal or timeout, as when a person taps again. They follow the retries within one deadline. */
+/** User-level retries after a refusal or timeout. They start once the automatic retries within one deadline are over. */
 import { uniformInteger } from '../kernel/random.ts';
 import type { Micros } from '../model.ts';
 
 export interface RetryPolicy {
-  /** The pause before each retry, which varies by 20 % either way. Its length is the number of retries. */
+  /** The delay before each retry, with ±20% jitter. The array's length is the number of retries. */
   backoff: Micros[];
   /**
-   * `same`: a retry has the first try's operation id, which is its idempotency key. `new`: it is a new operation,
-   * so both may take effect.
+   * `same`: a retry reuses the original operation id, its idempotency key. `new`: it is a new operation, so both may
+   * take effect.
    */
   id: 'same' | 'new';
 }

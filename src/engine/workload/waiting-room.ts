@@ -8,7 +8,10 @@ import type { ClientId, Micros } from '../model.ts';
 /** An immutable linked list, so that clones share a long queue. */
 type List<T> = { readonly ticket: T; readonly number: number; readonly next: List<T> } | null;
 
-/** One client's tickets: `front` is oldest first, `back` newest first. `front` is empty only if both are. */
+/**
+ * One client's queued requests, as a two-list queue: `front` is oldest first, `back` newest first. `front` is empty
+ * only if both are.
+ */
 interface Line<T> {
   readonly front: List<T>;
   readonly back: List<T>;
@@ -23,7 +26,7 @@ function lineOf<T>(front: List<T>, back: List<T>): Line<T> {
   return { front: reversed, back: null };
 }
 
-/** The delay before looking again when everybody who waits belongs to a busy client. */
+/** Delay before polling the queue again when every queued request belongs to a busy client. */
 const POLL: Micros = 10_000;
 
 export class WaitingRoom<T> {
@@ -33,7 +36,7 @@ export class WaitingRoom<T> {
   private issued = 0;
   private lines: Line<T>[] = [];
   private lastAdmittedAt = -Infinity;
-  /** Time of the pending alarm; Infinity if there is none. */
+  /** When the pending admission timer fires; Infinity if there is none. */
   private alarmAt = Infinity;
 
   /** True if a new request must queue. */
@@ -41,7 +44,7 @@ export class WaitingRoom<T> {
     return this.rate > 0 || this.waiting > 0;
   }
 
-  /** The clients that have a request in the room. */
+  /** The clients that have a request in the waiting room. */
   get clients(): ClientId[] {
     return this.lines.flatMap(({ front }, client) => (front ? [client] : []));
   }
@@ -53,8 +56,8 @@ export class WaitingRoom<T> {
   }
 
   /**
-   * Lets in as many tickets as the rate allows, oldest first, passing over clients that are not ready. Returns the
-   * time at which to call it again, or null if no new alarm is needed.
+   * Admits as many queued requests as the rate allows, oldest first, skipping clients that are not ready. Returns when
+   * to call it again, or null if no new timer is needed.
    */
   admit(
     now: Micros,

@@ -1,4 +1,4 @@
-/** The strip of blocks below the map, and its tags. */
+/** Text for the blockchain strip below the map, and for its badges. */
 import { plural } from '../format.ts';
 
 export const en = {

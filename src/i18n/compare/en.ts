@@ -32,7 +32,10 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** `systems` holds the numbers of the side-by-side runs in which the client is still waiting for a reply. */
+  /**
+   * Says that a client cannot send a request yet. `systems` lists the side-by-side runs, by number, in which it still
+   * awaits a reply.
+   */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */

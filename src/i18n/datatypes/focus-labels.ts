@@ -9,7 +9,7 @@ interface FocusLabels {
    */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Shown beside the mode when each service has its own: says what this service stores. */
+  /** Names what this service stores. Shown beside its consistency mode when services have different modes. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;

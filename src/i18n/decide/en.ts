@@ -5,7 +5,7 @@ type P<Name extends string> = Readonly<Record<Name, string>>;
 
 export const en = {
   title: 'Which consistency level?',
-  /** Names of the prefilled data centres, where the language has its own. */
+  /** Translations of the prefilled data centres' names, where the language has any. */
   cities: {} as Readonly<Record<string, string>>,
   answers: {
     title: 'Your system',
@@ -52,7 +52,7 @@ export const en = {
     slow: () => 'Slow replica',
     storm: () => 'Storm',
   },
-  /** Only Raft is a name in ordinary letters; the rest are Cassandra's. */
+  /** Display names of consistency levels. Only Raft needs one; the rest keep Cassandra's upper-case names. */
   levels: { RAFT: 'Raft' } as Partial<Record<DecisionLevel, string>>,
   hours: (p: P<'hours'>) => `${p.hours}\u00a0h`,
   noAnswer: 'no answer',

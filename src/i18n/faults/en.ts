@@ -174,7 +174,7 @@ export const en = {
     holdFor: (p: { lasts: number }) => `Hold it for ${amount(p.lasts)}`,
     release: 'Release it',
     held: (p: { what: string }) => `Held back: ${p.what}`,
-    /** Names of messages between a client and the replica it is connected to. */
+    /** Names of the messages between a client and its coordinator replica. */
     own: {
       request: (p: { who: string }) => `${p.who}’s request`,
       answer: (p: { who: string }) => `the answer to ${p.who}`,

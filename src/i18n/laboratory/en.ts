@@ -1,4 +1,4 @@
-/** Messages for the laboratory. Titles of papers and their tables are not translated. */
+/** Text for the panel that reproduces published experiments. Titles of papers and tables are not translated. */
 import { count } from '../format.ts';
 
 export interface ExperimentText {

@@ -9,7 +9,7 @@ import type { ValueNouns } from '../datatypes/record.ts';
 export interface DailyPrice {
   readonly right: number;
   readonly quick: number;
-  /** True if the network is whole now but was partitioned earlier. */
+  /** True if the network was partitioned earlier but has healed. */
   readonly wasCut: boolean;
 }
 

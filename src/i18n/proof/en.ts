@@ -102,7 +102,7 @@ const written = (it: ValueNounsEn) => ({
       did: (p: Did) => `${p.who}: letters taken out: ${p.what}`,
     },
   },
-  /** Says who bears the loss of an acknowledged payment, given that only the wallet is simulated. */
+  /** Explains who loses money when an acknowledged payment is lost. */
   whoLost:
     it === money
       ? {
@@ -213,11 +213,11 @@ const written = (it: ValueNounsEn) => ({
       `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
     unsent: (p: MissedWriteParams & { place: string }) =>
       `${p.place} had not heard of ${it.whose(p)}.`,
-    /** Announces the coming violation, which the page's verdict does not include yet at the moment shown. */
+    /** Shown while viewing the time just before a violation: says that this client's next reply will be the violation. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
   backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,
-  /** Map labels beside the missed message. */
+  /** Map labels for the replication message that the stale replica missed. */
   message: { died: 'lost here', flying: 'on its way', unsent: 'not told' },
   at: (p: { at: number }) => `Certain since ${moment(p.at)}.`,
   basis: {

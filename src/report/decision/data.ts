@@ -1,4 +1,4 @@
-/** A decision's results for programs and spreadsheets. */
+/** Exports the results of a consistency-level comparison (a `Decision`) as JSON and CSV. */
 import { yearCostsOf } from '../../engine/internal.ts';
 import type { Percentiles } from '../../engine/internal.ts';
 import { csvOf } from '../csv.ts';

@@ -1,4 +1,4 @@
-/** The tables that both the page and the report show. */
+/** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
 import { ceilingOf, yearCostsOf } from '../../engine/internal.ts';
 import type { DecisionInput, LoadPoint } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
@@ -33,7 +33,10 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
   return table([level, safe, available, quick], rows);
 }
 
-/** Each level's year, and when it would be cheaper than the recommended one. */
+/**
+ * Text lines with each consistency level's yearly cost, and the break-even point at which it would be cheaper than the
+ * recommended level.
+ */
 export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
   const { rupees: says } = text;
   const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;
@@ -64,7 +67,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
   };
 }
 
-/** The points measured so far, by level. */
+/** The load test points measured so far, per consistency level. */
 export type LoadPoints = readonly (readonly LoadPoint[])[];
 
 export function loadLines(

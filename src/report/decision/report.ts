@@ -21,13 +21,13 @@ import type { WordedNote, MeasuredGrid } from './text.ts';
 export interface ReportExtras {
   readonly language: Language;
   readonly warnings: readonly WordedNote[];
-  /** The decision as the value of a link. */
+  /** The comparison's inputs (a `Decision`), encoded as a link's query value. */
   readonly encoded: string;
-  /** Null unless the load was measured. */
+  /** The load test's results; null if it was not run. */
   readonly load: LoadPoints | null;
 }
 
-/** Failures are the rows here, because there may be many. */
+/** The results table, with failure cases as rows because there may be many, and levels as columns. */
 function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
@@ -136,7 +136,7 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // One flow, because the grid grows with the data centres. Four of them fit two sheets.
+    // No fixed page break, because the table grows with the data centres. Four data centres fit on two pages.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

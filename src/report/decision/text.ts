@@ -1,4 +1,4 @@
-/** The words and figures of a decision, shared by the page, the report and the terminal. */
+/** Text and figures for the consistency-level comparison, shared by the UI, the report and the CLI. */
 import type { Problem } from '../../engine/index.ts';
 import { DECISION_RUNS, HOURS_A_YEAR, TROUBLES } from '../../engine/internal.ts';
 import type {
@@ -13,7 +13,7 @@ import { count, shortTime } from '../../i18n/format.ts';
 import { exactTime, problemText } from '../../i18n/problems.ts';
 import type { ProblemMessages } from '../../i18n/problems/en.ts';
 
-/** A measured grid, with every cell. */
+/** The complete results of simulating each consistency level under each failure case. */
 export interface MeasuredGrid {
   readonly plan: GridPlan;
   readonly cells: GridCells;
@@ -55,7 +55,7 @@ export function columnName(
   return text.failures[column.kind]({ a, b });
 }
 
-/** Rounds down, so that only all is 100%. */
+/** Formats a fraction as a percentage, rounding down so that only exactly 1 shows as 100%. */
 export const flooredPercent = (share: number | null): string =>
   share === null ? '–' : `${Math.floor(share * 1000 + 1e-6) / 10}%`;
 
@@ -77,11 +77,14 @@ export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
   return availability < 0.99 ? 'fair' : 'good';
 }
 
-/** A write that was not answered is described by the deadline that it missed. */
+/** Formats the p99 write latency. If that write got no reply, names the deadline that it missed. */
 const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number | null): string =>
   ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
 
-/** Availability, p99, and the lost writes if there are any. If a city is not served, the number that are replaces p99. */
+/**
+ * A result cell's availability, p99 and any lost writes. If some city is not served, the count of served cities
+ * replaces p99.
+ */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const shares = cell.sites.flatMap(({ availability }) => availability ?? []);
   const served = { n: shares.filter((share) => share >= SERVED).length, of: shares.length };
@@ -144,7 +147,7 @@ export function recommendationText(
   };
 }
 
-/** A row for each level: its name and its result in each of the three steps. */
+/** Table rows that explain the recommendation: how each consistency level fares in each of its three selection steps. */
 export const stepRows = (
   text: DecideMessages,
   { plan, recommendation }: MeasuredGrid,
@@ -177,7 +180,10 @@ export function gridNotes(
     .join(' ');
 }
 
-/** The hours that weigh the failures. Calm hours are so many that one unanswered request in them counts for much. */
+/**
+ * Footnotes on the hours per year assumed for each failure. Most hours are fault-free, so even one unanswered request
+ * without a fault has a large effect.
+ */
 export function stepNotes(
   text: DecideMessages,
   { plan, cells, recommendation }: MeasuredGrid,

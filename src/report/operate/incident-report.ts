@@ -1,4 +1,4 @@
-/** The incident report: what went wrong, why, who was hit, and when. */
+/** The incident report: what went wrong, why, which clients were affected, and when. */
 import { INCIDENT_CLASSES, KPIS, beginsFault, meetsTarget } from '../../engine/internal.ts';
 import type { Advice, Incident, KpiName, Targets } from '../../engine/internal.ts';
 import { count, duration, moment } from '../../i18n/format.ts';
@@ -74,12 +74,12 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   return section(w.says.report.who, table(w.says.report.whoHeads, rows));
 }
 
-/** A storm raises alerts by the dozen. Faults and causes are listed before further alerts are. */
+/** Row limit, since a lossy network raises dozens of alerts. Faults and causes take priority over further alerts. */
 const ROWS_MAX = 30;
 
 export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
   const { report, reasons, alerts: alertNames } = w.says;
-  // Interventions of one kind at one moment make one row.
+  // Group simultaneous interventions of the same kind into one row.
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
   for (const { what, noticedAt } of events) {
     const [label, to] = eventOf(w, what);
@@ -118,7 +118,7 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   );
 }
 
-/** A KPI's value with a sign and a word for whether it meets its target. */
+/** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
 export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, targets: Targets) {
   const value = kpis[name];
   if (value === null) return el('td', el('small', says.kpis.none));
@@ -133,20 +133,20 @@ export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, ta
 
 export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
 
-/** A longer link would take more of the paper than the report. */
+/** Maximum length of a printed link; a longer one would take more paper than the report. */
 const LINK_MAX = 600;
 
 export interface IncidentFacts {
   readonly language: string;
   readonly system: string;
-  /** The mode or strategy. */
+  /** The name of the run's mode or strategy. */
   readonly setup: string;
   readonly seed: number;
   readonly incident: Incident;
   readonly targets: Targets;
-  /** The run's link; null if it is too large for one. */
+  /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
-  /** Null if nothing was rerun. `before` is the incident that the reruns were compared with. */
+  /** Advice from rerunning with other settings; null if nothing was rerun. `before` is the baseline incident. */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }
 

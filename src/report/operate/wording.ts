@@ -1,4 +1,4 @@
-/** The sentences about incidents, batteries and searches that the page and the command line share. */
+/** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
 import { parseSetPath } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
 import { KPIS, answeredShareOf, repairsFault, worstSiteOf } from '../../engine/internal.ts';
@@ -15,7 +15,7 @@ export interface Wording {
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
 
-/** Rounds down, so that only a perfect share reads 100 %. */
+/** Formats a fraction as a percentage, rounding down so that only exactly 1 shows as 100 %. */
 export const percent = (share: number): string =>
   `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
 
@@ -35,7 +35,7 @@ export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: r
     ids.map((id) => w.name(kind, id)),
   );
 
-/** What happened, and to whom. */
+/** Describes an intervention: its label, and the names of what it affected. */
 export function eventOf({ says, name }: Wording, one: Intervention): [string, string[]] {
   const set = one.kind === 'set' ? parseSetPath(one.path) : null;
   if (set) {
@@ -60,7 +60,7 @@ export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): stri
     : monitor.suspects({ by, of: namesOf(w, 'place', of) });
 }
 
-/** The guarantees that were broken, and the invariants that were breached without one. */
+/** Sentences listing the broken guarantees, and the violated invariants that were never guaranteed. */
 export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
   const { report, guarantees, and } = w.says;
   const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
@@ -99,7 +99,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Inconsistent answers already say what an invariant that was never guaranteed would.
+  // List a violated invariant only if a guarantee was broken or no reply was inconsistent; otherwise it would report
+  // the same harm twice.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
@@ -121,7 +122,7 @@ const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => strin
   recovery: count,
 };
 
-/** What was measured for a question of the checklist, or why nothing was. */
+/** The answer to a readiness checklist question: the measured value, or why there is none. */
 export function answerText(
   w: Wording,
   { name, run, value, limit }: ChecklistAnswer,
@@ -153,7 +154,7 @@ export function answerText(
 export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
   (['no', 'unknown'] as const).find((is) => answers.some(({ answer }) => answer === is)) ?? 'yes';
 
-/** The result of a search so far: its headline, the faults, and what they cause. */
+/** The result so far of a search for harmful faults: a headline, the faults found, and their effect. */
 export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
   const { tried, found, isOver, isUntested } = progress;
   const { break: says, events, report } = w.says;

@@ -63,7 +63,7 @@ export class Autosave {
     return opened?.ok ? opened.link : null;
   }
 
-  /** `fragmentOf` builds the current run's link. Pass null during the guided intro. */
+  /** Saves the session. `fragmentOf` builds the current run's link; pass null during the guided intro. */
   save(
     state: State,
     openingSeen: boolean,
@@ -95,8 +95,8 @@ export class Autosave {
   }
 
   /**
-   * Stores as text a run that is too large for a link, whenever it changes, and clears that text once the run fits
-   * again. Another tab's text in shared storage is replaced only if this tab's run has changed (`moved`).
+   * Saves a run that is too large for a link as text, and clears the text once it fits. Overwrites another tab's saved
+   * text only if this tab's run changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

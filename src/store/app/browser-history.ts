@@ -1,7 +1,6 @@
 /**
- * Browser history entries. Each page visit has its own number; overlays (a panel, the side-by-side view, presenter
- * view) add entries with the same number (ui/base/back.ts). Visits that show the same run share a run number, so
- * navigating between them does not reload it.
+ * State stored in browser history entries. `visit` numbers each page visit, and is shared by the entries of overlays
+ * opened on it. Visits to the same run also share a run number, so moving between them does not reload it.
  */
 interface Entry {
   readonly visit?: number;
@@ -9,8 +8,8 @@ interface Entry {
   /** True if the guided intro was playing at this entry. The intro has no link from which it could be restored. */
   readonly opening?: boolean;
   /**
-   * Number of overlays open at this entry that stay open on navigation to another page: the side-by-side and
-   * presenter views.
+   * How many of the overlays open at this entry survive navigation to another page (the side-by-side and presenter
+   * views do).
    */
   readonly lasting?: number;
 }

@@ -177,8 +177,7 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // Skip the tick while a prefetched run is being painted for the first time, or after a hidden tab or a long
-    // stall.
+    // Skip this tick if the frame is reserved for painting a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
@@ -189,8 +188,8 @@ class Application implements App {
     this.idle.tick(elapsedMs);
     if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
-    // When paused, save only once the worker has sent the trace hash. Links include it, so the URL would otherwise
-    // differ from the link that was opened.
+    // When paused, wait for the run's trace hash before saving. The URL includes it, and would otherwise differ from
+    // the link that was opened.
     const isDue = this.unsaved && (this.state.playing || this.session.settled);
     if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };

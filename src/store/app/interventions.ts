@@ -74,8 +74,8 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // After a repair made at an earlier time, resume the playback that seeking back had paused, so that the
-    // replicas can reconnect.
+    // If the user seeked back (which pauses) and then repaired a fault, resume playback so that the replicas can
+    // reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -173,14 +173,17 @@ export class InterventionController {
     return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
   }
 
-  /** Notice parameter: whether a storm is making links lossy. A storm ends by itself and cannot be repaired. */
+  /**
+   * The `storm` parameter of a notice: 1 if some links have temporary extra delay and loss, which a repair does not
+   * remove.
+   */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
-    // Ignore undo on the guided intro's closing screen, which cannot show what was undone, except in presenter
-    // view.
+    // Ignore undo on the guided intro's closing screen, where its effect would be invisible. Presenter view still
+    // allows it.
     if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });

@@ -69,8 +69,7 @@ export class LinkRestore {
    */
   check(): void {
     const { store, session, pending } = this;
-    // Check for skipped requests only when not loading, because until then the summary still describes the
-    // previous run.
+    // Report unsent requests only after loading finishes; until then the worker's summary describes the previous run.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;

@@ -32,8 +32,8 @@ export interface AppPorts {
   /** A playground map named in the URL. Without a linked run, the page starts fresh on that map. */
   readonly playground?: Playground | null;
   /**
-   * Information on the device's cores and battery. Without it, the run is not simulated in other modes in the
-   * background, or charted in them.
+   * The device's cores and battery state. If absent, the app does not simulate other consistency modes in the
+   * background.
    */
   readonly device?: Device;
   readonly workshop: LazyModule<LazyFeatures>;

@@ -24,8 +24,8 @@ const NOTHING: TimelineResults = {
 
 const BETWEEN_MARKS: Micros = 1_000_000;
 /**
- * Simulated time between updates of a branch comparison while playing. Shorter in slow motion, so that it stays
- * half a real second.
+ * Simulated time between refreshes of a branch comparison during playback. Scaled down in slow motion, to stay at half
+ * a real second.
  */
 const WHILE_PLAYING: Micros = 500_000;
 
@@ -51,8 +51,8 @@ export class TimeMachine {
   /** Id of the latest request to step to another event, used to ignore replies to cancelled ones. */
   private asked = 0;
   /**
-   * The active request for the activity counts drawn on the timeline. `marked` is the time up to which they are
-   * known; Infinity while a reply is awaited.
+   * The active subscription to the event counts drawn on the timeline. `marked` is the time up to which they have
+   * arrived; Infinity while awaiting a reply.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;

@@ -19,13 +19,15 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/** The focused service, or null if the run is invalid or its timeline switches that service's mode or leader. */
+/**
+ * The displayed service, whose mode the alternative runs change. Null if the run is invalid or its script changes that
+ * service's mode or leader.
+ */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const focus = focusOf(withFocus(resolved.value, shown));
-  // A switch would happen in every alternative too, so none would stay in the mode that it is named after. A
-  // transfer would happen in none.
+  // A run that scripts a mode switch or a Raft leadership transfer cannot be meaningfully replayed in another mode.
   const isSwitched = resolved.value.timeline.some(
     (one) => (one.kind === 'switch' || one.kind === 'transfer') && one.service === focus.service,
   );

@@ -196,8 +196,7 @@ export class ComparisonRun implements App {
   private onWorkerReplaced(): void {
     this.shownAt = -1;
     this.answer = null;
-    // The new worker starts from the last checkpoint, which lacks any change that the old worker had not
-    // acknowledged. If so, reload the run.
+    // A restarted worker resumes from the last checkpoint, so reload the run if it has changed since then.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
       this.view.client.load(checkpointOf(this.run, this.ports.playhead()));
@@ -220,7 +219,10 @@ export class ComparisonRun implements App {
     if (study) this.view.client.study(study);
   }
 
-  /** Updates this store from the run and the main store. Results of a new run are held until its first frame. */
+  /**
+   * Updates this compared run's store from its worker and the main store. A new run's results are withheld until its
+   * first frame arrives.
+   */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();

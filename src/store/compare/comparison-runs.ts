@@ -91,8 +91,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Lists the side-by-side runs in which this client still waits for a reply, as space-separated 1-based numbers.
-   * Any such run blocks a new request in all of them. Ignores crashed runs. Empty if nothing is compared.
+   * The 1-based numbers, space-separated, of the side-by-side runs in which this client still awaits a reply. It can
+   * send a new request only when this is empty.
    */
   waits(client: string): string {
     if (this.compared.length === 0) return '';
@@ -110,8 +110,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries an intervention that was a no-op in the main run on the compared runs. If it changes any, it applies to
-   * all; otherwise calls `otherwise`. Returns false if it was not tried.
+   * Offers the compared runs an intervention that had no effect on the main run. If it affects any, all runs get it; if
+   * none, calls `otherwise`. Returns false if it was not offered.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

@@ -31,8 +31,8 @@ const WEIGHT = 0.1;
  */
 const HEAVY_RATE = 100;
 /**
- * Requirements for the first and second background run: cores under light and heavy traffic, and the maximum
- * history length (an operation takes about 1 KB per run).
+ * What a device needs for a first and a second background simulation: cores under `light` and `heavy` traffic, and a
+ * history of at most `operations` (about 1 KB each).
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },

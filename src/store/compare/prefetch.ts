@@ -1,7 +1,6 @@
 /**
- * Simulates the current run under the other consistency modes ahead of time, each in its own worker. The first
- * also feeds the other mode's line on the dashboard's charts (`State.otherMode`). Selecting a mode swaps its
- * worker with the current one, so the previous mode becomes a prefetched one.
+ * Simulates the current run in the other consistency modes in background workers, so that switching mode only swaps
+ * workers. The first of these also supplies the dashboard's comparison line (`State.otherMode`).
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { SECOND } from '../../engine/internal.ts';
@@ -102,8 +101,7 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run is loading, the summary (`slice`) still describes the previous run, so ignore its mode
-    // switch.
+    // While a new run loads, `slice` still summarizes the previous run, so ignore the mode switch that it reports.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
@@ -176,8 +174,8 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // The new run is not prefetched, but swap workers anyway if the outgoing run will be charted as the other
-    // mode: it then needs no replay.
+    // The new run was not prefetched, but give it a background worker anyway: the current worker can then keep the old
+    // run, which the dashboard charts for comparison.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -195,7 +193,8 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // A prefetched frame has no data for the event log or the inspector, and has its own focus.
+    // The prefetched frame can be shown only if it is for the displayed key, and neither the event log nor the
+    // inspector is open: it lacks their data.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);

@@ -20,7 +20,7 @@ type Shown = Scenario['shown'] | null;
 
 export class PrefetchedRun {
   client: EngineClient;
-  /** `died` means the worker was replaced and restarts. Any other non-null value means the run failed. */
+  /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
   /** The run being prefetched. Null before `follow`, and just after this worker was swapped with the on-screen one. */
   private target: Run | null = null;

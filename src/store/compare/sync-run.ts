@@ -18,7 +18,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // A strategy that sets the two runs apart is what is being compared.
+  // Do not sync the strategy if the two runs use different ones, since that is what is being compared.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(

@@ -59,9 +59,8 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * Updates side names after an edit. If a cut has the same links, names carry over to the new sides; otherwise only
- * to identical sides. A cut is left alone if it partitions nothing, or if its groups were deliberately different
- * from its sides.
+ * After a topology edit, reassigns each predefined partition's side names to its new sides. Skips partitions that no
+ * longer split the network or whose groups were customized.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (SHAPING.every((list) => before[list] === after[list])) return after;

@@ -39,8 +39,8 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
 }
 
 /**
- * The fields of the draft's embedded case study that lose an item, because that item refers to something no longer
- * in the draft.
+ * Names of the case study's fields from which items are dropped because they refer to something that was deleted from
+ * the draft.
  */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 

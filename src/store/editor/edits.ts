@@ -57,7 +57,7 @@ function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario
   if (what === 'site') return referringToSites(draft, rename);
   if (what === 'fibre') return referringToFibres(draft, rename);
   if (what === 'host') return referringToHosts(draft, rename);
-  // Nothing else refers to a cut by name.
+  // Nothing else refers to a named partition (`cut`), so there are no references to update.
   if (what === 'cut') return draft;
   const clients = draft.clients.map((client) => follower(client, rename));
   return { ...draft, clients, timeline: renameInTimeline(draft, { client: rename }) };
@@ -202,13 +202,14 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // The new leader votes in any case, so it can stand in for a voter that was removed.
+      // In a takeover's or transfer's voter list, replace a deleted host with the new leader, so that the list is never
+      // empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];
 }
 
-/** An unused id of the form `cable-3`. */
+/** Returns an unused id of the form `stem-N`, such as `cable-3`. */
 export function freshId(items: readonly { readonly id: string }[], stem: string): string {
   const taken = new Set(items.map(({ id }) => id));
   let n = 1;

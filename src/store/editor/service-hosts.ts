@@ -11,7 +11,7 @@ const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 const all = (ids: readonly string[], rename: Rename): string[] =>
   ids.flatMap((id) => rename(id) ?? []);
 
-/** Returns [] if one of the rule's host lists is left empty. */
+/** Renames hosts in a policy rule. Returns [] (dropping the rule) if one of its host lists becomes empty. */
 function renameInRule(rule: Rule, rename: Rename): Rule[] {
   const hosts = rule.hosts && all(rule.hosts, rename);
   const members = rule.members && all(rule.members, rename);

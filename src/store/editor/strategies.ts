@@ -78,13 +78,13 @@ export function renameInSetting({ path, value }: Setting, list: List, rename: Re
 export const renameInStrategies = (draft: Scenario, list: List, rename: Rename): Scenario =>
   mapStrategySettings(draft, (setting) => renameInSetting(setting, list, rename));
 
-/** True if a path's step, either an id or `prefix-*`, stands for this id. */
+/** True if a path segment, either an id or `prefix-*`, matches this id. */
 export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Keeps each `prefix-*` setting on the same items when one is renamed, or removed if `to` is null. `draft` still
- * has the old id, and so do the settings added here.
+ * Rewrites wildcard settings such as `clients.fan-*` so that they apply to the same items after `from` is renamed to
+ * `to` (or removed, if null). Call it before the rename.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -104,7 +104,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The new id has the prefix. That is harmless only if the item already has the same setting.
+    // The new id now matches the wildcard. Keep the wildcard only if the item already had the same setting; otherwise
+    // list the other items one by one.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -130,8 +131,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * The key prefixes that a strategy's setting must cover after the rename: its old prefix if any key still
-   * matches it, plus the key's new name.
+   * The key prefixes that a setting must apply to after a key is renamed: its old prefix, if other keys still match,
+   * and the key's new name if needed.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {

@@ -7,7 +7,7 @@ function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): 
   return Array.isArray(set) ? set.map(String) : (draft.services[service]?.hosts ?? []);
 }
 
-/** True if the path leads into a policy or rule that the edit removed. */
+/** True if the setting path points into a policy or policy rule that the edit removed. */
 function isInLostRule(before: Scenario, after: Scenario, path: string): boolean {
   const [, id = '', field, , rule] = path.split('.');
   const [was, now] = [before, after].map(({ services }) => services[id]?.policy);
@@ -39,7 +39,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // A setting of the hosts themselves may name one that the service otherwise lacks.
+    // Leave a strategy's own `hosts` setting alone: it may name a host that the service otherwise lacks.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -1,4 +1,4 @@
-/** The answers of the decision view, as they are being edited. */
+/** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
 import { createStore } from 'zustand/vanilla';
 import { LIMITS } from '../../engine/index.ts';
 import type { Problem } from '../../engine/index.ts';
@@ -20,15 +20,15 @@ export {
 export { roundTripIn } from '../../scenario-io/round-trip-table.ts';
 export { encodeDecision } from '../../share/decision.ts';
 
-/** Of a table with more places than this, the user ticks some. */
+/** A pasted table with up to this many sites is imported whole; from a larger one the user selects sites. */
 export const TAKEN_WHOLE = 6;
 
 export interface Draft {
   readonly file: DecisionFile;
-  /** The table that was pasted last, and which of its names are ticked. */
+  /** The last pasted table of round trips. `ticked` lists its selected sites. */
   readonly table: RoundTripTable | null;
   readonly ticked: readonly string[];
-  /** Why the last table, file or link was not taken. `file` is then as it was before. */
+  /** Why the last table, file or link was rejected. `file` is then unchanged. */
   readonly problem: DecisionNote | Problem | null;
 }
 
@@ -39,7 +39,7 @@ const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
     sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
   );
 
-/** What the form shows for a pair: the mean of the directions that are known. */
+/** The round trip that the form shows for a pair of sites: the mean of the known directions. */
 export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
   const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
     (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),
@@ -77,7 +77,7 @@ export function createDraft() {
     store,
     edit,
     tick,
-    /** Takes a pasted table or decision. */
+    /** Imports a pasted round-trip table or decision file. */
     read,
     readFile: async (file: Blob): Promise<void> =>
       read(decoded(new Uint8Array(await file.slice(0, 4 * LIMITS.text).arrayBuffer()))),
@@ -85,7 +85,7 @@ export function createDraft() {
       const text = decodeDecision(value);
       take(text === null ? failed('bad-link') : readDecisionFile(text));
     },
-    /** An emptied field is left to the estimate. */
+    /** Sets the round trip between two sites. Null (an emptied field) falls back to the estimate. */
     setRoundTrip(i: number, j: number, ms: number | null): void {
       const roundTripsMs = matrixOf(store.getState().file);
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms ?? 'estimate';

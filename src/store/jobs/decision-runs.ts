@@ -1,4 +1,4 @@
-/** Measures a decision's grid and its load on all cores. A run that was made once is not made again. */
+/** Runs the Decide panel's simulations (each level under each failure, and a load test) on all cores, caching results. */
 import { createStore } from 'zustand/vanilla';
 import { DECISION_RUNS, FIRST_LOOK_RUNS, gridTask, summariseCell } from '../../engine/internal.ts';
 import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
@@ -9,20 +9,23 @@ export type RunsStatus = 'running' | 'stopped' | 'done' | 'failed';
 
 export interface GridState {
   readonly plan: GridPlan | null;
-  /** By row and column; null until a cell's first run is in. */
+  /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
-  /** The seeds that every cell shows, from 1; 0 until the first look is complete or the runs are stopped. */
+  /**
+   * Number of random seeds simulated for every cell of the results table; 0 until there are enough for preliminary
+   * results, or the user stops.
+   */
   readonly runs: number;
   readonly done: number;
   readonly status: RunsStatus;
 }
 
-/** The page is told of new results at most this often, in ms. */
+/** Minimum interval between UI updates with new results, in ms. */
 const SHOW_EVERY = 200;
-/** The runs of this many levels' scenarios are remembered. */
+/** Cache size: the number of scenarios (one per consistency level) whose results are kept. */
 const ROWS_REMEMBERED = 24;
 
-/** A cell's runs by seed, from 1 at index 0. There may be gaps, as workers finish in any order. */
+/** A result cell's runs, with seed 1 at index 0. There may be gaps, as workers finish in any order. */
 type Seeds = RunFigures[];
 
 function unbroken(seeds: Seeds): number {
@@ -62,7 +65,7 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
-    // The first look stays until the result is there, so that the advice does not flicker.
+    // Keep showing the preliminary results until all runs finish, so that the recommendation does not flicker.
     const isLooking = status === 'running' && least < seeds;
     const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>
@@ -120,14 +123,14 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
 }
 
 export interface LoadState {
-  /** What the points were measured for. */
+  /** Identifies the inputs for which the load test `points` were measured (see `loadKeyOf`). */
   readonly key: string;
-  /** By level. */
+  /** The load test's measured points, per consistency level. */
   readonly points: readonly (readonly LoadPoint[])[];
   readonly status: RunsStatus;
 }
 
-/** Hours, prices and the grid's own settings do not affect the load. */
+/** Cache key of the load test. Omits failure hours, prices and failure-grid settings, which do not affect it. */
 export const loadKeyOf = ({
   data,
   deadline,

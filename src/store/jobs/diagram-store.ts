@@ -130,8 +130,8 @@ const MOST_DEATHS = 3;
 /** Watchdog timeout. The worker reports progress many times a second, but building a diagram takes longer. */
 const SILENCE_MS = 10_000;
 /**
- * Maximum pause between diagram requests. The pause grows with the last diagram's build time, but a slow first
- * diagram does not predict the next.
+ * Cap on the pause between diagram requests. The pause grows with the last build time, so one slow build would
+ * otherwise stall updates.
  */
 const REST_MAX_MS = 800;
 

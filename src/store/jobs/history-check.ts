@@ -182,7 +182,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 }
 
-/** The model that the history was last checked as, or null if the file names its own. */
+/** The data model that the history was last checked against. Null if the model was specified rather than inferred. */
 function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   const model = judged.kind === 'history' ? judged.judgement.model : null;
   return fits.find((each) => each === model) ?? null;

@@ -1,4 +1,4 @@
-/** The state of the Operate panel and its work in batch workers. Results outlast the panel; work stops with it. */
+/** State and worker jobs of the Operate panel. Closing the panel stops the jobs but keeps their results. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../engine/index.ts';
@@ -13,7 +13,7 @@ export { linkTo } from '../../share/link-to.ts';
 
 export const OPERATE_VIEWS = ['monitor', 'incident', 'battery', 'break'] as const;
 
-/** Undefined while a run is not measured yet; null if it is invalid. */
+/** One incident report per run: undefined until the run is measured, null if the run is invalid. */
 type Incidents = readonly (Incident | null | undefined)[];
 
 export interface OperateState {
@@ -21,7 +21,7 @@ export interface OperateState {
   readonly thresholds: Thresholds;
   readonly targets: Targets;
   readonly showsTruth: boolean;
-  /** The report of the run on screen, and the run that it was measured in. */
+  /** The incident report for the run on screen, and the run in which it was measured. */
   readonly live: { readonly run: Run; readonly incident: Incident } | null;
   readonly running: 'advice' | 'battery' | 'break' | null;
   readonly failed: boolean;
@@ -36,11 +36,11 @@ export interface OperateState {
     readonly plan: BatteryPlan | null;
     readonly incidents: Incidents;
   } | null;
-  /** `goals` is in the order of `GOALS`. */
+  /** Progress of the search for harmful faults in `run`. `goals` is in the order of `GOALS`. */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
 
-/** True if both runs are of one system under the same settings, whatever their seeds and interventions. */
+/** True if both runs have the same scenario, mode and settings, ignoring seeds and interventions. */
 const isSameSystem = (a: Run, b: Run): boolean =>
   a.mode === b.mode &&
   isSameRunPart(a.settings, b.settings) &&
@@ -65,10 +65,10 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
   };
 }
 
-/** The pause between two reports is at least `REST_MS`, and `REST_TIMES` as long as the last took, up to `REST_MAX_MS`. */
+/** The pause between live reports is `REST_TIMES` times the last one's duration, clamped to `REST_MS`..`REST_MAX_MS`. */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
-/** Keeps `live` up to date with the run on screen. Returns a function that ends this, and calls `stop`. */
+/** Keeps the `live` incident report in sync with the run on screen. The returned cleanup also calls `stop`. */
 function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
   let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
   let isBusy = false;
@@ -137,7 +137,7 @@ function createOperate(app: App) {
     pool = null;
     store.setState({ running: null });
   };
-  /** Replaces the work in progress. `then` may begin the next stage. */
+  /** Cancels the current job and starts a new one. `then` runs when it finishes, and may start the next stage. */
   const work = (running: OperateState['running'], start: () => TaskPool, then = stop): void => {
     stop();
     store.setState({ running, failed: false });

@@ -1,4 +1,4 @@
-/** Persists a lesson draft across reloads. Its run is identified by the seed and the first intervention's time. */
+/** Persists a lesson draft across reloads, keyed by its run's seed and first intervention time. */
 import { isLessonDraft } from '../../engine/index.ts';
 import type { LessonDraft, Run } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';
@@ -12,7 +12,7 @@ export function saveLessonDraft(storage: Storage, run: Run, draft: LessonDraft):
   try {
     storage.setItem(KEY, JSON.stringify({ of: lessonDraftKey(run), draft }));
   } catch {
-    // Storage is full or blocked; the form is still on screen.
+    // Ignore full or blocked storage: the draft is still in the form on screen.
   }
 }
 

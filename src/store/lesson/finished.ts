@@ -8,7 +8,7 @@ const keyOf = ({ id }: Lesson): string => `cap-local-finished-${id}`;
 
 export class Finished {
   private readonly storage: Storage;
-  /** Fallback for this visit if storage is blocked or full. */
+  /** Finished lessons, also kept in memory in case storage is blocked or full. */
   private readonly inMemory = new Set<Lesson>();
 
   constructor(storage: Storage) {
@@ -16,8 +16,8 @@ export class Finished {
   }
 
   /**
-   * Call after each lesson step; marks the lesson finished on its last step. A teacher's presentation (`talk`)
-   * skips steps, so it never counts.
+   * Call after each lesson step; marks the lesson finished on its last one. Does nothing in a classroom presentation
+   * (`talk`), which skips steps.
    */
   record({ lesson, step, talk }: LessonProgress): void {
     if (!lesson || !NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;

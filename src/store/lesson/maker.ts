@@ -1,6 +1,6 @@
 /**
- * Builds a lesson from a run and the teacher's notes on its interventions. The answer options for its prediction
- * questions come from variants of the run.
+ * Turns a run and a teacher's notes into a lesson. To get wrong answers for its multiple-choice questions, it replays
+ * the run with other modes and partitions.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -54,7 +54,7 @@ export interface MadeLesson {
   readonly lesson: Parsed<Lesson>;
   /** Answer options, keyed by the time of the intervention that the question is about. */
   readonly options: Readonly<Record<Micros, readonly PredictionOption[]>>;
-  /** Values of the task's metrics in the teacher's own run. */
+  /** Values that the exercise's goal metrics have in the lesson author's own run. */
   readonly now: LessonReadings;
   readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
@@ -124,8 +124,8 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
 }
 
 /**
- * The run, followed by its variants: one per consistency mode, and one per named partition, which replaces the
- * run's first cut.
+ * The run, followed by copies of it in each consistency mode and with each predefined partition in place of its first
+ * cut.
  */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
@@ -142,7 +142,10 @@ function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/** Answer options, of which exactly one holds for `values[0]`. Sorted so that order gives no hint. */
+/**
+ * Multiple-choice options for a metric, of which only one matches the true value, `values[0]`. Sorted so that their
+ * order gives no hint.
+ */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly PredictionOption[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson in the main run: loads each step's run, plays to the step's end and has a worker grade it. The
- * open lesson and step are part of the app state, and so of the URL.
+ * Plays a lesson: loads each step's run, plays it to the step's end and has a worker grade it. The open lesson and step
+ * are stored in the app state, and therefore in the URL.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -39,8 +39,8 @@ const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
 /**
- * True if this lesson step starts without a press when it follows a step with an intervention, because it explains
- * the result or prompts for the next intervention.
+ * True if this lesson step starts by itself once the previous step's intervention has played, as it explains the result
+ * or prompts for the next one.
  */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
@@ -54,14 +54,14 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The lesson position that this player last set. Any other value in the app state came from a link. */
+  /** The lesson and step that this player last set. If the app state differs, a link changed it. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
   /**
-   * A run opened from a link to the CAP proof exercise, held until the exercise's possible answers have been
-   * graded.
+   * A learner's answer to the CAP proof exercise, received as a run in a link. Kept until the exercise is graded and it
+   * can be replayed.
    */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
@@ -128,7 +128,7 @@ export class Player {
     return next ? { lesson: next, step: 0 } : null;
   }
 
-  /** The primary button: plays the step, skips to its end, or advances, depending on the phase. */
+  /** Handles the primary button: plays the step, skips to its end or advances, by current phase. */
   on(): void {
     const { phase, lesson, unplayable } = this.now;
     if (!lesson || unplayable) this.leave();
@@ -158,8 +158,8 @@ export class Player {
   }
 
   /**
-   * Plays one answer to the CAP proof exercise. Of its two executions (with and without the payment), shows the
-   * one that `pays` selects, or else the first that fails.
+   * Plays the option at `position` in the CAP proof exercise, in the execution with or without a payment (`pays`). By
+   * default, plays one in which the option fails.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -193,8 +193,7 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // If the next step is only a remark, keep the current run on screen: the user's solution or, if a
-      // presentation skips the exercise, the prediction's run.
+      // When moving on to a text-only step, keep the current run on screen, since the text comments on it.
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
@@ -352,7 +351,7 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // Keyboard shortcuts can restart the run or step past the end, so correct for both.
+    // Keyboard shortcuts can restart the run or move past the lesson step's end; revert either.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

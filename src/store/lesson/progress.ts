@@ -25,7 +25,7 @@ export type Unplayable =
   | { readonly kind: 'bet'; readonly step: number; readonly marked: StepResult }
   | { readonly kind: 'failed' };
 
-/** State of a single visit to a step. */
+/** The learner's progress within one visit to a lesson step. */
 export interface Attempt {
   readonly phase: Phase;
   /** Index of the option that the user predicted, or null. */
@@ -39,7 +39,7 @@ export interface Attempt {
   readonly cells: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /** In the CAP proof exercise: which execution (with or without the payment) of the current answer is on the map. */
+  /** In the CAP proof exercise: the execution on the map, either with or without the payment. */
   readonly world: ProofWorld | null;
 }
 
@@ -83,8 +83,8 @@ export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined
   lesson?.steps[step];
 
 /**
- * False while a prediction question is unanswered, and during the step before one, when the map must not give away
- * the answer.
+ * False while a prediction question is unanswered or is the next step. The map must not reveal the answer during that
+ * time.
  */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';

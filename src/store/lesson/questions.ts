@@ -24,7 +24,7 @@ export function inquire(
       },
     };
   } catch {
-    // The browser could not start a worker.
+    // The browser could not start a worker, so report every request as failed.
     const ask = (): void => queueMicrotask(failed);
     ask();
     return { ask, close: () => (isWanted = false) };

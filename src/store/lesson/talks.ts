@@ -1,4 +1,4 @@
-/** Presentation plans: the steps of built-in lessons that each talk goes through, in order. */
+/** Plans for classroom presentations: the built-in lesson steps that each one covers, in order. */
 import { LESSONS } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
 
@@ -8,7 +8,7 @@ export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);
 
 /**
- * The lessons listed for self-study. Excludes the intro lesson, which is for presentations; solo users have
+ * The lessons listed for self-study. Excludes the `story` lesson, which is for presentations: self-learners have
  * already seen the guided intro.
  */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
@@ -17,8 +17,8 @@ export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'st
 export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
 /**
- * Rows of the teacher's sheet. `minutes` gives a row's length in each presentation of `TALKS`; 0 means that it is
- * skipped.
+ * Rows of the teacher's presentation plan. `minutes` is a row's duration in each presentation of `TALKS`; 0 means that
+ * it is skipped.
  */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
@@ -50,7 +50,7 @@ export const talkRows = (talk: number): readonly SheetRow[] =>
 export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
   steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
 
-/** The lesson steps of the presentation that lasts this many minutes. Empty if there is none. */
+/** The lesson steps of the presentation that lasts `talk` minutes. Empty if there is none. */
 export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
 
 /** The panel shown at the end of a built-in lesson or a presentation, when no further lesson follows. */

@@ -32,7 +32,7 @@ export class Director {
     return this.opening !== null;
   }
 
-  /** Starts the opening from its first step, on a fresh run with this seed. */
+  /** Starts the guided intro from its first step, on a fresh run with this seed. */
   start(seed: number): void {
     this.opening = startOpening();
     this.pressed = false;
@@ -67,8 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // Apply a deferred press of Next only if the step has no prompt, so that it cannot trigger a cut or a
-      // payment.
+      // A press of Next was deferred while the worker was busy. Apply it only if the step has no prompt, where it would
+      // trigger a cut or a payment.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
@@ -83,12 +83,13 @@ export class Director {
 
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // User actions need a displayed frame, so drop them while the worker is busy. Next is deferred instead.
+    // Ignore user actions while the worker is busy, as they need a displayed frame. A press of Next is deferred
+    // instead.
     if (event.kind !== 'tick' && this.session.busy) {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;
     }
-    // While the user is viewing a past moment, the first press only returns to the guided intro.
+    // If the user is viewing an earlier time, the first button press only returns to the present.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
     const { scenario, reducedMotion, led } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {

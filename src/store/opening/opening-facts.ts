@@ -1,6 +1,6 @@
 /**
- * Facts about the guided intro's run so far, read from run summaries. The narration is chosen from these, so it
- * stays true for any run. Operations are identified by their client and order.
+ * Extracts what has happened so far in the guided intro's run, so that its narration is true for any run. Operations
+ * are identified by their client and order.
  */
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
@@ -63,7 +63,7 @@ function groupOf(slice: RunSummary, host: string | null): string | null {
   return slice.groups.find((group) => group.hosts.includes(host))?.name ?? null;
 }
 
-/** Id of the named cut that matches exactly the links cut now, or null. */
+/** Id of the scenario's predefined partition whose links are exactly those cut now, or null. */
 function namedCut(scenario: Scenario, slice: RunSummary): string | null {
   const cut = Object.keys(slice.cuts).sort().join();
   return scenario.cuts.find(({ fibres }) => [...fibres].sort().join() === cut)?.id ?? null;

@@ -21,16 +21,16 @@ export interface OpeningScriptStep {
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
   /**
-   * Simulated time to play before pausing. 'same-moment' plays the replay up to the time at which the first mode's
-   * run stopped.
+   * Simulated time that the step plays. 'same-moment' means up to where the intro's first run stopped, for its replay
+   * in the other mode.
    */
   readonly plays: Micros | 'same-moment';
   /**
-   * Time in ms to read the caption, counted from when the results it describes are known. Infinity waits for a
-   * press.
+   * Time in ms allowed for reading the caption, counted from when the results it describes are known. Infinity waits
+   * for a button press.
    */
   readonly reads: number;
-  /** A condition that must hold before the step can end, checked once it has played its time. */
+  /** An extra condition for ending the step, checked once its simulated time has been played. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
 }
 
@@ -48,7 +48,7 @@ export const ASHA_PAYS: UntimedIntervention = pay('asha', ASHA_AMOUNT);
 
 export const OPENING_STEPS: readonly OpeningScriptStep[] = [
   { id: 'hello', asked: null, plays: 0, reads: 900 },
-  // Start an animation before the first sentence is read, so that the page does not look frozen.
+  // Start with a payment, so that the map is animated while the user reads the first sentence.
   { id: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
   { id: 'agree', asked: null, plays: ms(210), reads: 0, until: ({ first }) => isOver(first) },
   {
@@ -102,7 +102,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     reads: 0,
     until: ({ settled }) => settled !== null,
   },
-  // Wait for a press, because the closing screen that follows covers the map and a presenter may still be talking.
+  // Wait for a button press: the closing screen covers the map, and a presenter may still be talking.
   { id: 'settled', asked: null, plays: 0, reads: Infinity },
   { id: 'end', asked: 'doors', plays: 0, reads: 0 },
 ];

@@ -18,8 +18,8 @@ export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/
 export const REWIND_MS = 600;
 
 /**
- * If the results that a step's caption needs are not known when it should pause, it plays this much longer, at
- * most `MOST_EXTENSIONS` times.
+ * Extra simulated time that a step plays if the results for its caption are not known yet. Added at most
+ * `MOST_EXTENSIONS` times.
  */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
@@ -76,7 +76,7 @@ export type OpeningEffect =
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
   /** Rewind to an earlier prompt and discard later interventions. */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /** With reduced motion, jump to the next network hop of the messages. */
+  /** With reduced motion, jump to the messages' next network hop instead of animating. */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
@@ -89,7 +89,7 @@ export interface OpeningContext {
   readonly scenario: Scenario;
   readonly playhead: Micros;
   readonly reducedMotion: boolean;
-  /** True in presenter mode, where text stays until a press. */
+  /** True in presenter view, where each caption stays until a button press. */
   readonly led: boolean;
 }
 
@@ -114,7 +114,7 @@ export function currentOpeningStep(opening: Opening): OpeningScriptStep {
   return stage;
 }
 
-/** The current prompt: the step's action, 'next' if it is waiting for a press, or null. */
+/** What the user is prompted to do: the step's action, 'next' to continue, or null for nothing. */
 export function openingPrompt(
   opening: Opening,
   { playhead, reducedMotion, led }: Omit<OpeningContext, 'scenario'>,
@@ -263,7 +263,7 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
 }
 
 /**
- * Handles a press when the step has no prompt: ends the caption's reading time or, with reduced motion, shows the
+ * Handles a button press in a step without a prompt: ends the caption's reading time or, with reduced motion, shows the
  * next network hop.
  */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
@@ -297,15 +297,15 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // The user pressed before the caption's results were known: advance one network hop, and require another press
-    // once the caption is complete.
+    // With reduced motion, if Next was pressed before the caption's results are known, advance one network hop and wait
+    // for another press.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // In presenter mode, text stays until a press (which sets screenMs to Infinity). With reduced motion, scripted
-  // interventions also wait for a press.
+  // In presenter view or with reduced motion, the step waits for a button press (which sets `screenMs` to Infinity)
+  // instead of a timer.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);

@@ -1,8 +1,8 @@
 import type { Language } from '../../engine/internal.ts';
 
 /**
- * The first supported browser language, or null. The script in index.html makes the same choice, in order to hide
- * the English first frame.
+ * The first supported browser language, or null. The script in index.html makes the same choice, so that it can hide
+ * the prerendered English page.
  */
 export function preferredLanguage(languages: readonly string[]): Language | null {
   for (const tag of languages) {

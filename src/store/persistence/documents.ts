@@ -156,7 +156,7 @@ export function replayNotice(link: LinkContent, state: State): Notice | null {
     return same ? null : { key: 'hashDiffers', parameters: {} };
   }
   const { engineRevision, interventions } = link.run;
-  // `now` and `was` are the first violation times here and for the sender; each is omitted if there is none.
+  // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.
   const now = state.slice.violations[0]?.time;
   const was = link.firstContradiction;
   return {

@@ -35,9 +35,9 @@ export interface Saved {
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
   readonly speed: number | null;
-  /** Link fragment of the free-play run. Null if there is none; '' if the run is stored as text. */
+  /** URL fragment of the free-play run. Null if there is none; '' if it is too large for a link and is stored as text. */
   readonly fragment: string | null;
-  /** Playhead of a run that is stored as text. */
+  /** The playhead, stored separately for a run that is too large for a link. */
   readonly playhead: Micros;
 }
 
@@ -97,7 +97,7 @@ export function writeSaved(storage: Storage, saved: Saved): void {
   try {
     storage.setItem(KEY, JSON.stringify(saved));
   } catch {
-    // Storage is full or blocked. The run is still in the URL and on screen.
+    // Ignore full or blocked storage: the run is still in the URL and on screen.
   }
 }
 
@@ -122,7 +122,7 @@ export function writeRunText(storage: Storage, text: string): void {
 
 export const TRAFFIC_KEY = 'cap-local-traffic';
 
-/** True if traffic was last switched off in this tab, so the next map should start without it. */
+/** True if background traffic was last switched off in this tab, so new runs start without it. */
 export function readTrafficOff(tab: Storage): boolean {
   try {
     return tab.getItem(TRAFFIC_KEY) === 'off';
@@ -135,7 +135,7 @@ export function writeTraffic(tab: Storage, level: TrafficLevel): void {
   try {
     tab.setItem(TRAFFIC_KEY, level);
   } catch {
-    // Storage is full or blocked, so the next map starts with light traffic.
+    // Ignore full or blocked storage: the next run then starts with the default light traffic.
   }
 }
 

@@ -9,7 +9,7 @@ import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '..
 
 export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 
-/** Lead-in before the shared moment, for links that start earlier. */
+/** How long before the sender's playhead a link starts, with the "earlier" start option. */
 export const EARLIER: Micros = 3_000_000;
 
 /** Earliest start for playback: after the first election, or 0 if an intervention comes before that. */
@@ -62,7 +62,7 @@ export function offerOf(
   const link = {
     run,
     playhead,
-    // Include the trace hash only if the link starts at the current playhead, the only time for which it is known.
+    // The trace hash is known only at the current playhead, so omit it from a link that starts elsewhere.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction: found !== null && found <= playhead ? found : null,
     language: choice.language === true ? state.language : null,

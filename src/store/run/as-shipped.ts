@@ -16,7 +16,7 @@ import type { SettingChange } from '../state/state.ts';
 
 export interface ServiceDefaults {
   readonly model: ServiceModel;
-  /** N, R and W. Null for Raft, which has no consistency levels. */
+  /** The quorum parameters N, R and W. Null for Raft, which has no consistency levels. */
   readonly copies: { readonly n: number; readonly read: number; readonly write: number } | null;
 }
 

@@ -17,7 +17,7 @@ export interface BranchNode {
   /** The furthest time played. */
   readonly until: Micros;
   readonly onScreen: boolean;
-  /** The parent's row in the list and the time of the fork. Null for the root. */
+  /** Where this branch forks: its parent's row in the list, and the time. Null for the root. */
   readonly leaves: { readonly row: number; readonly at: Micros } | null;
 }
 
@@ -39,7 +39,10 @@ export function divergenceTime(a: Run, b: Run): Micros {
 
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
-/** True if the user only changed mode or settings before any intervention, which does not count as a branch. */
+/**
+ * True if a saved run was only a trial of another setup (such as another mode), with no name or interventions. It is
+ * not listed as a branch.
+ */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
   run.interventions.length === 0 &&
@@ -49,7 +52,7 @@ const isTrial = ({ name, run }: Branch, next: Run): boolean =>
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
-/** The distinct branches: the one on screen first, then the newest. */
+/** Deduplicates the branches, listing the one on screen first and then the rest, newest first. */
 function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): readonly Line[] {
   const lines: Line[] = [{ branches: [], name: null, run, until: frontier, onScreen: true }];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
@@ -114,8 +117,8 @@ export function otherBranches(
 /** Interventions that are in only one of two runs, or in both at different times. */
 export interface RunDifference {
   /**
-   * The first field other than the interventions that differs, if any. Differences in interventions are then not
-   * worth showing.
+   * The first field, apart from the interventions, in which the runs differ, or null. If set, their interventions are
+   * not worth comparing.
    */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];

@@ -60,7 +60,10 @@ const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =
       (!isOfPaxos(bug) || offersPaxos(scenario)),
   );
 
-/** A bug of Paxos needs Paxos: the mode and levels that turn it on. Null for other bugs, or if it is on already. */
+/**
+ * The mode and consistency levels that enable Paxos, which a Paxos bug needs. Null for other bugs, or if Paxos is
+ * already enabled.
+ */
 export function paxosSetupFor(
   run: Run,
   name: InjectedBugName | null,
@@ -96,7 +99,7 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
       const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
       return [{ ...group, on, rule: null }];
     }
-    // Offer a switch to a mode whose guarantees these bugs violate.
+    // Offer to switch to a consistency mode whose guarantees these bugs would violate.
     const mode = bugs[0]?.profile.modes[0] ?? null;
     return settings.switchable === true && mode && MODES.includes(mode)
       ? [{ ...group, on: null, rule: mode }]

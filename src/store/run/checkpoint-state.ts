@@ -10,7 +10,7 @@ export function checkpointState(
 ): CheckpointState {
   const { run, branches, frontier, undone } = checkpoint;
   const news = { run, branches, frontier };
-  // During the guided intro, undo returns to the last prompt and `Director` sets `canUndo`, so leave it alone.
+  // During the guided intro, `Director` sets `canUndo` (undo returns to the last prompt), so do not change it here.
   if (openingStep !== null) return news;
   const canUndo = run.interventions.length + changes.done.length > 0;
   return { ...news, canUndo, canRedo: undone.length + changes.undone.length > 0 };

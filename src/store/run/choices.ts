@@ -12,7 +12,7 @@ import { currentMode } from './main-service.ts';
 
 export interface ControlOption {
   readonly id: string;
-  /** Includes the settings of the option's strategy. */
+  /** The settings that this option applies, including those of its strategy. */
   readonly settings: readonly Setting[];
   readonly strategy?: string;
   /** Set if the option selects this mode for the service being displayed. */
@@ -25,12 +25,12 @@ export interface Control {
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
-  /** Supplies the values of fields that an option does not set. */
+  /** The scenario that supplies the values of fields that an option does not set. */
   readonly base: Scenario;
   readonly original?: Scenario | undefined;
 }
 
-/** `original`: the built-in scenario of which the record's is a copy. The copy may have an option written into it. */
+/** A case study whose scenario may be a modified copy of a built-in one. `original` is the unmodified scenario. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
@@ -82,7 +82,7 @@ export function comparedChoices(record: SystemRecord | undefined, scenario: Scen
   return choicesOf(record, ids, scenario);
 }
 
-/** The sliders of the view on screen. */
+/** The case study's sliders for the service and key being displayed. */
 export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
   const { scenario: base, original } = record;
   const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
@@ -104,13 +104,16 @@ const pathsOf = ({ options }: Control): string[] => [
   ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
 ];
 
-/** Whether the scenario itself has the value that one of the options gives this field. */
+/**
+ * True if one of the control's options is already applied in the base scenario at `path`, so the value there may not be
+ * the default.
+ */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
   );
 
-/** The value of a field under the options that do not set it. */
+/** A field's default value, which applies under any option that does not set it. */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
@@ -136,8 +139,8 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // With no exact match, look for the one option that alone has the current value of some field, such as an
-  // injected bug.
+  // No option matches all current values, so look for one that is identified by a single field, such as the bug that it
+  // injects.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -155,14 +158,15 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the run's mode explicitly if the option has one, or if the run's existing mode would otherwise override
-  // the strategy's.
+  // Set the run's mode if the option names one, or if a mode left on the run would override the one in the option's
+  // strategy.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // A borrowed system may have a strategy that the run's scenario lacks.
+  // A custom scenario that reuses a case study's controls may lack the option's strategy.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // A run has only one strategy, so keep the old strategy's values for other controls as individual settings.
+  // Selecting a strategy replaces the old one, so keep the old one's values for unrelated fields as individual
+  // settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

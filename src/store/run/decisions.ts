@@ -19,7 +19,10 @@ export function decisionsOf(run: Run): Decision[] {
 
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
-/** The changes that put all decisions back to what the scenario and its strategy say. */
+/**
+ * The setting changes that reset all decisions (scripted interventions) to the defaults of the scenario and its
+ * strategy.
+ */
 export const resetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))

@@ -7,14 +7,14 @@ export { hostsDown } from '../../worker/shared/repair-all.ts';
 export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
-/** True if there may be a fault to repair. False positives are rejected later with a notice. */
+/** True if there may be a fault to repair. If there is none after all, the repair shows a notice. */
 export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>): boolean =>
   faults.blocked.length + faults.held.length > 0 ||
   [cuts, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);
 
 const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
-/** True if the network was ever disrupted up to the playhead, so latencies are not fault-free figures. */
+/** True if the network was disrupted at any time up to the playhead, which skews the latencies. */
 export const wasCut = ({
   run,
   scenario,

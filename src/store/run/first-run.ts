@@ -2,8 +2,8 @@ import type { Micros } from '../../engine/index.ts';
 import type { OpeningStepId } from '../state/state.ts';
 
 /**
- * The guided intro's seed, chosen so that the northern site BKC is leader before the first intervention, and
- * nothing fails before the cut in any mode. The "About this run" panel discloses this choice.
+ * The guided intro's seed, chosen so that the host `bkc` is the first leader and no request fails before the partition,
+ * in any mode.
  */
 export const OPENING_SEED = 7;
 

@@ -4,8 +4,8 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * `base` is a run of the system without a variant. Where it can be, the variant is given as settings of that run's scenario, so that
- * the link is short and the page's controls find their options.
+ * Builds the run for one cell of a case study's results table (strategy x variant). Where possible it is `base` plus
+ * settings, which keeps its link short and the controls accurate.
  */
 export function gridRun(
   record: SystemRecord,
@@ -17,12 +17,12 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // The next cell starts from the base again, not from this one.
+    // Record the base scenario, so that the next grid cell opened is built from it, not from this variant.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // The strategy must override the variant, but run settings would override the strategy. So drop the variant's
-  // settings for paths that the strategy sets.
+  // Drop the variant's settings for fields that the strategy sets: the strategy must win, but settings are applied
+  // after it.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // Express the mode as the run's `mode`, because a setting would override the mode toggle.

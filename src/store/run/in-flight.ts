@@ -15,7 +15,7 @@ export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly 
 export const messageOf = (scenario: Scenario, flight: FlightFrame): MessageName =>
   kindOfMessage(scenario, flight);
 
-/** An intervention on this exact message. `duration` makes a hold expire. */
+/** Builds an intervention that targets this one message. A held message is released after `duration`. */
 export function messageIntervention(
   action: MessageAction,
   flight: FlightFrame,

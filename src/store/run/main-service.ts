@@ -4,7 +4,7 @@ import type { State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 import type { ModeField } from './tuning.ts';
 
-/** True if the user chooses the mode's consistency levels. */
+/** True if, in this mode, the user chooses the consistency levels. */
 export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
 /** True if the mode uses majority consensus. */
 export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
@@ -31,7 +31,7 @@ export const unswitched = (run: Run): Run => ({
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/** The service settings that deviate from the mode's fixed preset, such as a write level of ALL. */
+/** The service's settings that override its mode's fixed preset, such as a write level of ALL. */
 export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;

@@ -60,7 +60,7 @@ export function requestsSinceCut({
     .toSorted((a, b) => a.first - b.first);
 }
 
-/** Counts a prefetched run's operations in advance, so that little is left to count when it is shown. */
+/** Counts a prefetched run's operations in advance, so that showing the run later is fast. */
 export function countAhead(slice: RunSummary): void {
   outcomesOf(slice.operations);
   const violation = leadingViolation(slice);

@@ -4,7 +4,7 @@ import { slowMotionFactor } from './pace.ts';
 import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';
 
-/** Returns from a past moment that the user was viewing to the previous playhead. False if none was being viewed. */
+/** Ends the viewing of an earlier time and restores the playhead. False if none was being viewed. */
 export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
   const { moment, cameFrom } = store.getState();
   if (!moment) return false;
@@ -15,21 +15,18 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** When the run changes, forgets the playhead to return to from a past moment, since it belongs to the old branch. */
+/** After seeking back, the user can return to where they were. This clears that return point whenever the run changes. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** Forgets the playhead to return to from a past moment, once playback has reached it again. */
+/** Clears the saved return point of a backward seek once playback reaches it again. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 
-/**
- * Pauses and steps forward or back by as much simulated time as 0.1 s of slow motion covers: a fifth of a typical
- * network hop.
- */
+/** Pauses and moves the playhead forward or back by a fifth of a typical network hop's latency. */
 export function stepBy(store: StoreApi<State>, session: RunSession, direction: 1 | -1): void {
   const micros = slowMotionFactor(store.getState().scenario) * 100_000;
   store.setState({ playing: false });

@@ -8,7 +8,7 @@ export interface TunableValues {
   readonly customers: number;
 }
 
-/** Cached per run, which is immutable, because every timeline update asks for them. */
+/** Cache per run, since every timeline update needs these values and runs are immutable. */
 const known = new WeakMap<Run, TunableValues>();
 
 /** Returns null if the run does not resolve, which never happens in the UI. */

@@ -1,6 +1,6 @@
 /**
- * Playback speed. Automatic speed shows the user's operations one network hop at a time, slows down after a cut,
- * repair or mode change (unless there is background traffic), fast-forwards waits, and brakes before the next hop.
+ * Controls playback speed. Automatic speed shows the user's operations in slow motion, slows down after a cut, repair
+ * or mode change (unless there is background traffic), and fast-forwards idle time until just before the next message.
  * It only reads what the worker has already simulated.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
@@ -20,7 +20,7 @@ const RAMP_MS = 300;
 const BRAKE_SECONDS = 0.15;
 
 export interface Pace {
-  /** The speed shown in the UI: the target that `factor` is at or ramping to. */
+  /** The speed shown in the UI. The actual speed (`factor`) ramps towards it. */
   readonly speed: Speed;
   /** Current speed in simulated seconds per real second. */
   readonly factor: number;
@@ -42,8 +42,8 @@ export interface Tempo {
   /** True if clients have workloads, so there are no idle periods. */
   readonly busy: boolean;
   /**
-   * True if requests wait seconds for other services or for blocks, which is further than the worker looks ahead and too long to
-   * watch in slow motion.
+   * True if requests take seconds, waiting for other services or for blocks, and so are too long to play in slow
+   * motion.
    */
   readonly patient?: boolean;
 }
@@ -73,10 +73,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/**
- * Links with less than this fraction of the slowest link's latency count as local wiring, and are left out of the
- * median hop time.
- */
+/** Links with under this fraction of the slowest link's latency are left out of the median hop time. */
 const WIRING = 0.1;
 
 /** The playback speed, rounded to 1/n, at which a median network hop takes half a real second. */
@@ -111,7 +108,7 @@ export function lastChange(
     .reduce<Micros | null>((last, intervention) => Math.max(last ?? 0, intervention.at), null);
 }
 
-/** The base value of the automatic speed, before ramping, fast-forwarding and braking. */
+/** The automatic playback speed, before ramping and fast-forwarding of idle time are applied. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
   if (input.patient && !input.busy && outlook?.userOperationOpen && !outlook.userMessageInFlight) {
@@ -127,8 +124,8 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
 }
 
 /**
- * Fast-forwards a wait that would take too long at speed `factor`. The speed is fixed when the wait starts;
- * recomputed from the time left, it would keep falling and the wait would never end.
+ * Fast-forwards an idle period that would take too long at speed `factor`. The speed is fixed at the period's start: if
+ * recomputed from the time left, it would keep falling and never finish.
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;

@@ -1,6 +1,6 @@
 /**
- * An intervention that the worker has not acknowledged. If the worker dies, it is resent once to the replacement,
- * after the same time is on screen again.
+ * An intervention that the worker has not acknowledged. If the worker dies, it is resent once, when the new worker has
+ * reached the same playhead.
  */
 import type { Micros } from '../../engine/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A seek to a time that is not on screen yet. State for the target is held until the seek ends, so that the screen
- * stays consistent.
+ * A seek that has not reached its target time yet. State updates are buffered until it does, so that the screen stays
+ * consistent.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { Metrics, State } from '../state/state.ts';
@@ -28,7 +28,9 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** Replay progress for the store. `shown` is the on-screen scenario, used unless a new one is held. */
+  /**
+   * The replay's progress, for the store. Uses the on-screen scenario (`shown`) unless the seek has buffered a new one.
+   */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

@@ -1,4 +1,7 @@
-/** Tunable's presets for five replicas: the levels and the phones' deadline for four kinds of data. */
+/**
+ * Ready-made consistency levels and client deadlines for four kinds of data, offered in Tunable mode. They assume five
+ * replicas.
+ */
 import type { Micros } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 import { changeOf, clientTimeoutChanges } from './tunable.ts';
@@ -16,11 +19,14 @@ const PRESETS: readonly QuorumPreset[] = [
   { id: 'profiles', read: 3, write: 3, deadline: 2_000_000 },
   { id: 'feeds', read: 1, write: 2, deadline: 500_000 },
   { id: 'logs', read: 1, write: 1, deadline: 100_000 },
-  // As long as a proposer keeps trying.
+  // The deadline matches how long a Paxos proposer keeps retrying.
   { id: 'payments', read: 'SERIAL', write: 'SERIAL', deadline: 2_000_000 },
 ];
 
-/** None if the service cannot have five replicas of a key; `payments` only if it can run Paxos. */
+/**
+ * The presets that a service supports: none unless it can have five replicas per key, and `payments` only if it can run
+ * Paxos.
+ */
 export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
   if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));

@@ -54,8 +54,8 @@ export function leadingViolation({
 }
 
 /**
- * Finds the operations that a violation names, plus those that read one of its versions or the version written by
- * the blamed operation.
+ * Collects the operations involved in a linearizability violation: those that it names, and those that read the same
+ * versions.
  */
 class Witnesses {
   readonly violation: FoundViolation;

@@ -37,7 +37,7 @@ function quickest(
   return best.get(to) ?? null;
 }
 
-/** The single link that would complete a named cut, and the side that it would cut off. */
+/** Finds one more link whose cut would complete a predefined partition, and the side it would isolate. */
 function oneMore(
   scenario: Scenario,
   cut: ReadonlySet<string>,

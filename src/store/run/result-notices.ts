@@ -11,7 +11,7 @@ export { changeUndone, undoneNotice } from './undone.ts';
 export interface SubmittedIntervention {
   readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];
-  /** True if it was made at a time before the furthest point played. */
+  /** True if the intervention was made after seeking back, before the furthest time played. */
   readonly inPast: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The main thread's picture of a worker's run: the latest frame, the preview of upcoming events, and state sent
- * alongside frames. The main run and each compared run have one.
+ * The main thread's view of a worker's run: the latest frame, the preview of upcoming events, and state sent alongside
+ * frames. The main run and each compared run have one.
  */
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
@@ -16,7 +16,7 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** Called with each frame to show. `ended` is the seek that it completes, with the state held meanwhile. */
+  /** Called with each frame to show. If the frame completes a seek, `ended` is that seek, with its buffered state. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
@@ -36,10 +36,10 @@ export interface PrefetchedSnapshot {
 }
 
 export class RunView {
-  /** The client of the run on screen. `switchTo` replaces it with one that has prefetched the next run. */
+  /** The worker client for the run on screen. `switchTo` swaps in one that has prefetched the next run. */
   client: EngineClient;
   private readonly listener: EngineListener;
-  /** After `switchTo`, the previous client's run for as long as it is still on screen. */
+  /** After `switchTo`, the previous run's checkpoint, for as long as that run is still on screen. */
   private outgoing: RunCheckpoint | null = null;
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
@@ -72,7 +72,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // A plain forward seek in the same run leaves the charts valid, so skip the progress metrics.
+        // Show the replay's partial metrics only if the run has changed; after a plain forward seek the charts are
+        // still valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -91,8 +92,8 @@ export class RunView {
   }
 
   /**
-   * Makes `client`, which has prefetched this checkpoint's run, the current one, and pauses the previous client.
-   * The caller gives that one a new listener. A `snapshot` is shown at once, so that the page renders only once.
+   * Swaps in a worker `client` that has already simulated the next run, showing its `snapshot` at once if given. Pauses
+   * the previous client, which needs a new listener from the caller.
    */
   switchTo(
     client: EngineClient,

@@ -25,8 +25,8 @@ class CounterCursor<C extends HistoryCounter> {
   }
 
   /**
-   * True if `operations` extends the history seen so far. Each record is sent to the page once, so if the last
-   * completed one is the same object, so are all earlier ones.
+   * True if `operations` extends the history seen so far. Records keep their identity, so comparing the last completed
+   * one is enough.
    */
   isContinuedBy(operations: Operations): boolean {
     const { latest, open } = this;
@@ -56,9 +56,9 @@ class CounterCursor<C extends HistoryCounter> {
   }
 }
 
-/** Keeps one counter per history on the page. */
+/** Keeps one incremental counter per operation history, as several runs may be shown at once. */
 export class RunningCount<C extends HistoryCounter> {
-  /** Keyed by the first operation, which compared runs do not share. */
+  /** Counters keyed by their history's first operation, which is a different object in each run. */
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**

@@ -1,6 +1,6 @@
 /**
- * Manages the on-screen run: its checkpoint, playhead, speed and worker. It knows nothing of the guided intro,
- * which controls playback through `Limits`.
+ * Manages the on-screen run: its checkpoint, playhead, speed and worker. It does not depend on the guided intro, which
+ * controls playback through `Limits`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
@@ -41,10 +41,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /**
-   * While a jump to the next event waits for the worker to simulate further: the time that the jump must not pass.
-   * Otherwise null.
-   */
+  /** The time limit of a `hop` (jump to the next event) that is waiting for the worker, or null if none is. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -56,7 +53,7 @@ export class RunSession {
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
-  /** `fresh` is the last fallback, shown when a run fails and there is no earlier one. */
+  /** `fresh` is the run of last resort, shown when a run fails and no earlier run is left to restore. */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
@@ -225,7 +222,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** Null unless another run is loading. Then holds the outgoing run, or null if there is none. */
+  /** The run being replaced while another loads (`run` is null if there is none). Null if no run is loading. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
@@ -263,7 +260,7 @@ export class RunSession {
     const watching = watchedBy(state);
     this.client.attend(watching);
     if (this.view.hasNews) this.commit({});
-    // Request the current frame again, with the newly watched data.
+    // Request the current frame again, so that it includes the data for the newly opened panel.
     if (watching.feed || watching.inside) this.view.settledAt = -1;
     const closed = closedBy(watching);
     this.view.seek?.hold(closed);
@@ -271,7 +268,7 @@ export class RunSession {
     if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
   }
 
-  /** Changes which service and key the map, the clients' phones and the verdict show, keeping the run. */
+  /** Selects the service and key shown by the map, client cards and verdict, without changing the run. */
   lookAt(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.lookAt(shown);
@@ -286,7 +283,7 @@ export class RunSession {
 
   /** Call once per animation frame. */
   tick(elapsedMs: number, limits: Limits): void {
-    // No run is loaded, so the worker's silence is not a failure.
+    // Skip the watchdog: with no run loaded, the worker is not expected to reply.
     if (!this.checkpoint) return;
     this.client.watch(elapsedMs);
     this.rewind(elapsedMs);
@@ -326,8 +323,7 @@ export class RunSession {
   private advance({ gate: asked, hold, ahead }: Limits): void {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
-    // Also wait while the worker has sent no preview of upcoming events, as right after an intervention or a load:
-    // the speed depends on it.
+    // Do not advance without the worker's preview of upcoming events (`outlook`), which determines the playback speed.
     if (!playing || hold || this.view.seek || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
@@ -353,7 +349,7 @@ export class RunSession {
 
   private hearLoaded(scenario: Scenario): void {
     this.store.setState({ mode: mainService(scenario).mode, trouble: null });
-    // The screen still shows the previous run, so hold the new scenario until the seek ends.
+    // The screen still shows the previous run, so defer the new scenario until the seek ends.
     if (this.frame && this.view.seek) this.view.seek.hold({ scenario });
     else this.store.setState({ scenario });
   }
@@ -363,7 +359,7 @@ export class RunSession {
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {
-      // The seek has finished: commit all held state at once.
+      // The seek has finished: commit all the state buffered during it at once.
       this.commit({ ...ended.held, replaying: null });
       this.retry.retryAt(this.playhead);
     }

@@ -17,7 +17,7 @@ export interface SmallRun {
 
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
-/** A run of the Mumbai playground: a ₹600 wallet, with the BKC site as leader. `settings` are keyed by path. */
+/** Builds a run on the Mumbai map, with a ₹600 wallet and the site BKC as leader. `settings` are keyed by path. */
 export const mumbaiRun = (
   mode: Mode,
   interventions: Intervention[],

@@ -1,6 +1,6 @@
 /**
- * Background traffic levels. Traffic is a run setting rather than part of a built-in scenario, so links and saved
- * runs keep the level that they were made with.
+ * Background traffic levels. Traffic is a run setting rather than part of a built-in scenario, so that links and saved
+ * runs keep their level.
  */
 import type { Run, Scenario } from '../../engine/index.ts';
 import { isPlayground } from '../state/destinations.ts';
@@ -13,8 +13,8 @@ export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 
 const SIZE = 'crowd.size';
 
 /**
- * Starting wallet balance under heavy traffic, which would empty the busiest default wallet after 100 s. Payments
- * would then be declined and leave no write latency to measure.
+ * A larger starting balance for heavy traffic, which would empty the busiest default wallet in 100 s. Declined payments
+ * would then leave no write latency to measure.
  */
 const HEAVY_BALANCE = 500_000;
 

@@ -1,6 +1,5 @@
 /**
- * View model of the panel for Tunable mode (user-chosen quorums): the settings as they are or would be in that
- * mode, the mode's defaults, and the resulting quorums. Lazy-loaded with the panel.
+ * View model of the panel for choosing quorums (Tunable mode): its settings, their defaults and the resulting quorums.
  */
 import {
   quorumAnalysisOf,
@@ -44,8 +43,8 @@ export interface Tunable {
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
   /**
-   * The current mode. `rule` is the mode that the values shown belong to; changing one of them switches the run to
-   * that mode.
+   * `mode` is the run's current mode. The panel shows the values of the mode `rule`, and editing one switches the run
+   * to that mode.
    */
   readonly mode: Mode;
   readonly rule: Mode;
@@ -214,8 +213,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * Sets the read or write level. Paxos needs the same level for both and strict quorums, so choosing a serial level
- * sets those too, and leaving it gives the other level the same majority without Paxos.
+ * Sets the read or write level. Choosing a serial (Paxos) level sets both levels and strict quorums; leaving it changes
+ * the other level to its non-serial equivalent.
  */
 export function levelChanges(
   tunable: Tunable,

@@ -52,7 +52,10 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/** Clearing a bug setting also removes bugs written in an inline scenario, which nothing else could disable. */
+/**
+ * When the user turns off an injected bug, also removes it from a custom scenario's definition, where it would
+ * otherwise stay active.
+ */
 function withoutBugs(
   scenario: Run['scenario'],
   changes: readonly SettingChange[],
@@ -73,7 +76,10 @@ function withoutBugs(
  */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
-/** Removes cleared breaker, capacity and limit fields from an inline scenario, as they have no "off" value. */
+/**
+ * When the user turns off a circuit breaker, capacity or rate limit, deletes it from a custom scenario, because no
+ * value means "off".
+ */
 function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
   return changes.reduce((before, { path, value }) => {
@@ -87,7 +93,7 @@ function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[])
   }, scenario);
 }
 
-/** 'mistake' if the injected bugs changed, 'putRight' if all were removed, null if unchanged. */
+/** How the injected bugs changed: 'putRight' if all were removed, 'mistake' for any other change, else null. */
 export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const bugs = ({ settings, scenario }: Run): readonly unknown[] => [
     ...settings.filter(({ path }) => BUG_PATH.test(path)).map(({ value }) => value),
@@ -102,8 +108,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * The run in another mode. On leaving Tunable mode its settings are put aside (`parked`), since they could make AP
- * reject requests; on returning they are restored.
+ * Returns the run in another mode. Tunable mode's settings are saved in `parked` on leaving it, since they could make
+ * AP reject requests, and restored on returning.
  */
 export function switched(
   before: Run,

@@ -20,7 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // Several simultaneous interventions come from "Repair all", or from a link or file, where they can be anything.
+  // If several interventions were undone together, the notice calls them a repair only if all were repairs.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

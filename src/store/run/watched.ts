@@ -1,6 +1,6 @@
 import type { State } from '../state/state.ts';
 
-/** True if the guided intro advances one network hop per press, at the user's request or because of reduced motion. */
+/** True if the guided intro advances one network hop per button press, by user choice or for reduced motion. */
 export const isHopByHop = ({ openingStep, reducedMotion }: State): boolean =>
   openingStep !== null && reducedMotion;
 

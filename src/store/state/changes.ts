@@ -16,7 +16,7 @@ export interface RunVersion {
 }
 
 export interface RunChange {
-  /** What changed. 'shown' groups the changes that the page made by itself during a scripted demo. */
+  /** What changed. 'shown' groups all the changes made automatically by a scripted demo. */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;
   readonly after: RunVersion;
@@ -39,8 +39,8 @@ const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
 /**
- * Undoing or redoing a mode, settings or seed change keeps the current playhead and furthest time played. Other
- * changes restore the times saved with them.
+ * The run version to show after an undo or redo. The playhead stays put for a mode, settings or seed change, and is
+ * otherwise restored.
  */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';

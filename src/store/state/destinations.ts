@@ -1,6 +1,6 @@
 import type { PanelId, State } from './state.ts';
 
-/** Panels that act as pages, mapped to their query parameter. Each gets its own history entry. */
+/** Panels that act as pages, mapped to their query parameter. Each gets a browser history entry. */
 export const PAGES = {
   systems: 'systems',
   learn: 'learn',

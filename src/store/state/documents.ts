@@ -34,7 +34,10 @@ export interface DocumentState {
   /** The title that the sender of a shared link gave the run. `lock` says whether the sender made it read-only. */
   readonly title: string | null;
   readonly lock: Lock;
-  /** The run from a shared link, while its banner shows: until played from the start, dismissed or left. */
+  /**
+   * The run opened from a shared link. Set while its banner shows: until the user plays it from the start, dismisses
+   * the banner or leaves.
+   */
   readonly sent?: Run | null;
   readonly lesson: LessonPlace | null;
   /** During a lesson step: the time at which playback stops. Interventions are blocked while set. */

@@ -1,27 +1,27 @@
 import type { FoundViolation, Outcome, Why } from '../../engine/index.ts';
 
-/** Steps of the opening, in order. `State.openingStep` is null in free play. */
+/** Steps of the guided intro, in order. `State.openingStep` is null in free play. */
 export type OpeningStepId =
-  | 'hello' // one wallet, two phones, five replicas, all idle
+  | 'hello' // initial state: one wallet, two clients and five replicas, all idle
   | 'agree' // the client Asha pays Rs 100, the replicas agree, and the client Ravi reads the balance
   | 'cut' // prompts the user to cut the network (first user action)
   | 'parted' // both sides detect the partition
-  | 'ask' // prompts the user to make Asha's payment (second user action)
-  | 'refused' // Asha's payment is refused and Ravi's Rs 300 succeeds; still linearizable
+  | 'ask' // prompts the user to make the client Asha's payment (second user action)
+  | 'refused' // client Asha's payment is refused and client Ravi's Rs 300 succeeds; still linearizable
   | 'rule' // prompts the user to switch to the other mode (third user action)
   | 'replay' // replays the same interventions under AP
   | 'verdict' // shows the violation: Rs 700 was paid from a balance of Rs 500
-  | 'repair' // prompts for the repair
+  | 'repair' // prompts the user to heal the partition
   | 'settled' // the replicas converge; one payment is lost
   | 'end';
 
 /** The action that a step prompts for with its primary button. Null means it advances by itself. */
 export type OpeningPrompt =
-  | 'cut' // draw the cut, or press `Cut it for me`
-  | 'pay' // make Asha's Rs 400 payment
+  | 'cut' // cut links by dragging across the map, or press `Cut it for me`
+  | 'pay' // make the client Asha's Rs 400 payment
   | 'rule' // switch to the other mode
   | 'repair'
-  | 'next' // advance (end of narration, presenter view or reduced motion)
+  | 'next' // go to the next step (at the end of the narration, in presenter view or with reduced motion)
   | 'doors'; // choose where to go from the intro's closing screen
 
 /** A payment or read in the guided intro, as its client saw it. */
@@ -43,11 +43,11 @@ export interface OpeningFacts {
   /** The leader at the first payment. `leaderGroup` is its side of the partition. */
   readonly leader: string | null;
   readonly leaderGroup: string | null;
-  /** The named cut that the user's cut matches, or null if other links gave the same two sides. */
+  /** Id of the predefined partition that the user's cut matches; null if other links gave the same sides. */
   readonly cut: string | null;
   /**
-   * The operations under the first mode: Asha's Rs 100 payment (`first`), Ravi's read (`check`), Asha's Rs 400 and
-   * Ravi's Rs 300.
+   * Operations in the first mode: client Asha's Rs 100 payment (`first`), client Ravi's read (`check`), and their
+   * payments of Rs 400 (`asha`) and Rs 300 (`ravi`).
    */
   readonly first: OperationFact | null;
   readonly check: OperationFact | null;
@@ -55,7 +55,7 @@ export interface OpeningFacts {
   readonly ravi: OperationFact | null;
   /** True if the history under the first mode is linearizable. */
   readonly oneStory: boolean;
-  /** Asha's and Ravi's payments, replayed in the other mode. */
+  /** The payments of the clients Asha and Ravi, replayed in the other consistency mode. */
   readonly ashaAgain: OperationFact | null;
   readonly raviAgain: OperationFact | null;
   /** The first linearizability violation in the other mode. */
@@ -80,9 +80,6 @@ export interface OpeningActions {
   readonly proceed: () => void;
   readonly skipOpening: () => void;
   readonly startOpening: () => void;
-  /**
-   * Starts the guided intro in step-by-step mode: one step per press, as with reduced motion, until the user
-   * leaves it.
-   */
+  /** Starts the guided intro in step-by-step mode, where each button press advances it, as with reduced motion. */
   readonly learnOpening: () => void;
 }

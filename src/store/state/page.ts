@@ -19,7 +19,10 @@ export interface Notice {
   readonly intervention?: UntimedIntervention;
 }
 
-/** The past moment that a violation's "See why" button shows on the map: how an operation missed a payment. */
+/**
+ * The earlier point in a run at which an operation missed a payment, shown on the map by a violation's "See why"
+ * button.
+ */
 export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
@@ -31,14 +34,14 @@ export interface ViolationMoment {
 
 export interface PageState {
   readonly panel: PanelId | null;
-  /** Data of the event feed and (`inside`) the inspector. Null while closed. */
+  /** Data for the event log panel; `inside` is the same for the inspector. Null while the panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
-  /** The violation moment being viewed. Cleared when the playhead returns to where it was. */
+  /** The earlier time being viewed to explain a violation. Cleared when the playhead returns. */
   readonly moment: ViolationMoment | null;
   /** The host shown in the inspector. */
   readonly inspected: string | null;
-  /** Ids of the operations that the open panel lists, from the metric that was tapped. */
+  /** Ids of the operations behind the metric that the user tapped, which the open panel lists. */
   readonly listed: readonly number[];
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */

@@ -1,17 +1,17 @@
 /** Panel metadata that is available before the panel's code is loaded. */
 export interface PanelDescriptor {
-  /** Its section in the More menu, if it is listed there; 'destination' is shown only without a header. */
+  /**
+   * The panel's section in the More menu, if listed. The 'destination' section appears only when the page has no
+   * header.
+   */
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
-  /** Set if the button that opens it is hidden during the opening. */
+  /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;
-  /** Set if, in the side-by-side view, the panel is about only the run from which it was opened. */
+  /** Set if, in the side-by-side view, the panel describes only the run from which it was opened. */
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /**
-   * Id of the panel that shows this one as one of its views. Switching between the two does not count as a
-   * navigation.
-   */
+  /** Id of the parent panel, if this panel is one of its views. Switching between the two is not a navigation. */
   readonly viewOf?: string;
   /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;
@@ -71,7 +71,7 @@ export type PanelId = keyof typeof PANELS;
 
 export const descriptorOf = (panel: PanelId): PanelDescriptor => PANELS[panel];
 
-/** The panel that shows this one as one of its views, or else the panel itself. */
+/** Returns the parent panel that `panel` is a view of, or `panel` itself if it has no parent. */
 export function panelOf(panel: PanelId): PanelId {
   return (descriptorOf(panel).viewOf as PanelId | undefined) ?? panel;
 }

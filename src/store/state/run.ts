@@ -41,14 +41,14 @@ export interface RunActions {
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
-  /** Applies any other intervention at the playhead. A no-op is rejected with a notice. */
+  /** Applies an intervention that has no dedicated action, at the playhead. A no-op is rejected with a notice. */
   readonly intervene: (intervention: UntimedIntervention) => void;
   /** Writes an amount to the displayed key: a payment, a like or an announcement, depending on its data type. */
   readonly pay: (client: string, amount: number) => void;
   /** Writes a non-numeric change, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;
-  /** Selects the service and key that the map, the clients' phones and the mode switch refer to. */
+  /** Selects the service and key that the map, the client cards and the mode switch refer to. */
   readonly lookAt: (shown: NonNullable<Scenario['shown']>) => void;
   /** Replays the same interventions in another mode, up to the same playhead. */
   readonly setMode: (mode: Mode) => void;
@@ -64,9 +64,9 @@ export interface RunActions {
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
-  /** Starts a history entry, so that the browser's Back returns to the current screen. */
+  /** Adds a browser history entry, so that Back returns to the current screen. */
   readonly beginEntry: () => void;
-  /** Replays the same interventions with one scenario number changed from the start, up to the same playhead. */
+  /** Changes the scenario's number at `path` from time 0, and replays the same interventions up to the playhead. */
   readonly refit: (path: string, value: number) => void;
   /** Replays the same interventions at this traffic level, up to the same playhead. */
   readonly setTraffic: (level: TrafficLevel) => void;

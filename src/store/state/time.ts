@@ -4,7 +4,7 @@ import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/s
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
 export type TimelineRequest =
-  /** Subscribes to activity counts for the intervals between these times. */
+  /** Subscribes to the timeline's event counts for the intervals between consecutive `edges`. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
@@ -24,7 +24,7 @@ export type TimelineRequest =
 
 export interface TimelineResults {
   readonly marks: TimelineCounts | null;
-  /** The result of the last step to a next or previous event, until the playhead moves again. */
+  /** The result of the last jump to a next or previous event. Cleared when the playhead moves again. */
   readonly stepped: Stepped | null;
   /** Id of the branch being compared with. `comparison` holds the differences known so far. */
   readonly beside: number | null;
@@ -51,8 +51,8 @@ export interface TimeState {
   /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**
-   * Set while seeking. 'blank': nothing is shown yet, as when opening a link. 'slow': the old frame has been
-   * showing for a while. 'bound': like 'slow', but the seek follows an undo and so cannot be cancelled.
+   * Set while seeking. 'blank': nothing is on screen yet. 'slow': the seek is taking noticeably long. 'bound': slow,
+   * and cannot be cancelled because it follows an undo.
    */
   readonly replaying: 'blank' | 'slow' | 'bound' | null;
   /** How far the pending seek has been simulated. */
@@ -61,7 +61,7 @@ export interface TimeState {
   readonly frontier: Micros;
   /** Saved branches, newest last. */
   readonly branches: readonly Branch[];
-  /** Results of timeline navigation (steps, activity counts, branch comparison). Null until that is first used. */
+  /** Results of timeline queries (event stepping, event counts, branch comparison). Null until the first. */
   readonly timelineResults: TimelineResults | null;
   /** The playhead before the user seeked back, or null if they have not. */
   readonly cameFrom: Micros | null;
@@ -73,7 +73,7 @@ export interface TimeActions {
   /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
   readonly requestTimeline: (trip: TimelineRequest) => void;
-  /** Returns from the past moment that a violation's "See why" button showed. */
+  /** Restores the playhead after a violation's "See why" button showed an earlier time. */
   readonly leaveMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;

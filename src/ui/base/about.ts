@@ -1,4 +1,7 @@
-/** Adapts the page's text to the displayed key's data type, so that a station board says minutes rather than rupees. */
+/**
+ * Adapts the page's text to the displayed key's data type, so that a train's delay, say, is shown in minutes rather
+ * than rupees.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -17,8 +20,8 @@ const bare = (words: Messages): Messages => ({
 });
 
 /**
- * The equivalent kind of value without a unit, so that the numbers in a user-defined case study are not labelled
- * as minutes.
+ * Replaces a kind of value that has a unit, such as minutes, with a plain number, for user-defined case studies. Rupees
+ * are kept.
  */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
@@ -29,7 +32,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // Also under another strategy, whose run may be shown beside this one.
+      // Format values as times if any strategy's workload writes timestamps, since runs with different strategies can
+      // be shown side by side.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})
@@ -50,7 +54,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // Smaller values are what phones and other strategies write.
+    // Show values below 1000 as plain numbers: they come from clients that write amounts rather than timestamps.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

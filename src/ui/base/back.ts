@@ -1,7 +1,6 @@
 /**
- * Makes the browser's Back close overlays, newest first, before returning to the previous run, and Forward reopen
- * a panel. Each open overlay adds a history entry above the run's (store/app/browser-history.ts). Entries are not
- * tied to particular overlays, so closing any overlay manually removes the top entry.
+ * Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each open overlay adds one history
+ * entry, and closing any overlay directly removes the top entry.
  */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
@@ -22,7 +21,7 @@ interface Entry {
 interface Open {
   /** Closes the overlay. For a stack of panels, `left` is how many stay open. */
   readonly close: (left: number) => void;
-  /** The panels stacked in this overlay. Each takes one history entry. */
+  /** The panels stacked in this overlay. Each takes one browser history entry. */
   readonly panels: readonly (string | undefined)[];
   readonly reopen?: (panel: string) => void;
 }
@@ -32,14 +31,14 @@ const entry = (): Entry => (history.state as Entry | null) ?? {};
 /** Number of history entries that overlays have added above the entry for the current run. */
 export const above = (): number => entry().above ?? 0;
 
-/** Number of open overlays and stacked panels that the current history entry accounts for. */
+/** How many overlays should be open according to the current history entry. */
 const counted = (): number => above() + (entry().inherited ?? 0);
 
 const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel on Forward. Set once the first panel has been opened. */
 let reopen: Open['reopen'];
-/** The entry being left by our own `history.go` after a manual close; null otherwise. */
+/** The history entry being left by our own `history.go`, after the user closed an overlay directly. Else null. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -65,23 +64,20 @@ function settle(): void {
 }
 
 function onPopState(): void {
-  // An earlier listener of this event closed an overlay, and the browser has not navigated yet.
+  // An earlier listener for this event already closed an overlay, and that navigation is still pending.
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Back only closes overlays within one page visit. Another visit restores its own side-by-side view, and
-  // presenter view stays on.
+  // Back closes overlays only if it stays on the same page visit; another visit restores its own state.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
-  // The user pressed Forward, so reopen the panel. Its history entry already exists and is counted once the panel
-  // opens.
+  // Forward was pressed, so reopen the panel recorded in this history entry.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
     return;
   }
-  // After navigating to another page visit, close nothing here: its URL determines what it shows, and the old
-  // visit's panels are already closed.
+  // Back or Forward led to another page visit. Its URL decides what is shown, so there is nothing to close here.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

@@ -12,7 +12,7 @@ import type { Screen } from './screen.ts';
 
 export interface ShellContext {
   readonly app: App;
-  /** In a comparison, this run's 1-based position from the left. Undefined for the first run. */
+  /** In a side-by-side comparison, this run's 1-based position from the left. Undefined for the first run. */
   readonly runIndex?: number;
   /** In a comparison, the main run's app; `app` may belong to a compared run. */
   readonly page?: App;
@@ -21,9 +21,9 @@ export interface ShellContext {
     | {
         readonly record: ShownRecord;
         readonly text: SystemText;
-        /** Where the run is a variant opened from the grid, the system and the scenario without it. */
+        /** If the run is a variant opened from a case study's results table: the original case study and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
-        /** False: a plain scenario has borrowed the controls and the names alone. */
+        /** False if a custom scenario reuses only the case study's controls and names, not its demos or narration. */
         readonly hasStory?: boolean;
       }
     | undefined;
@@ -35,7 +35,7 @@ export interface ShellContext {
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** True when prerendering the static first frame, whose controls must record presses without scripts. */
+  /** True when prerendering the static first frame, whose controls must record clicks without JavaScript. */
   readonly still?: boolean;
 }
 

@@ -12,18 +12,15 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   board: [1, 2, 5, 9, 10, 20],
   seats: [1, 2, 4, 6],
 };
-/**
- * Payment amounts that span both limits: from below a replica's share of a balance to above a card terminal's
- * offline limit.
- */
+/** Payment amounts, from below one replica's share of a balance to above a card terminal's offline limit. */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
 const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
 /**
- * Index of the default amount for each of the first two user-driven clients. The amounts differ, so that the two
- * sides of a partition diverge visibly.
+ * For the first two user-driven clients, the index of the amount preselected. They differ, so that the two sides of a
+ * partition visibly diverge.
  */
 const FIRST = [4, 3];
 
@@ -67,8 +64,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount on the pay button of a client's phone. In the side-by-side view the default is capped at the
- * replica's balance, because "not enough money" would be the same reply in every mode.
+ * The amount on a client's pay button. In the side-by-side view the default is capped at the balance, or every mode
+ * would just decline the payment.
  */
 export function offeredAmount(
   { store, frame }: AppView,

@@ -12,28 +12,22 @@ export interface FaultSelection {
 }
 
 export interface Screen {
-  /**
-   * Client id -> amount that the button on that client's phone pays or announces. Defaults to the first amount
-   * offered.
-   */
+  /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
-  /** The views of the system on screen, which may say what the phones offer. */
+  /** The current case study's views (service and key), which may set the amounts that clients can send. */
   readonly views?: readonly View[] | undefined;
-  /** The prices that the viewer has edited, by the system's name and then the reading's. */
+  /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** Client id -> index of the transfer that the button on that client's phone makes. */
+  /** Client id -> index of the transfer that the client's button makes. */
   readonly transfers?: Readonly<Record<string, number>>;
-  /** The section of the measurements to bring into view. */
+  /** The section of the metrics panel to scroll into view. */
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
-  /**
-   * Ids of the two clients whose phones are shown, when there are more than two to choose from. '' means the
-   * default.
-   */
+  /** Ids of the two clients whose cards are shown, if there are more than two clients. '' means the default. */
   readonly cards: readonly [first: string, second: string];
   /**
-   * The client that the user last selected. The page lists its payment's calls to other services until an
-   * operation newer than `since` starts.
+   * The client that the user last selected. The UI shows its payment's progress until an operation newer than `since`
+   * starts.
    */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
@@ -45,7 +39,7 @@ export interface Screen {
   readonly aim: FaultSelection;
   /** The host whose value label on the map is highlighted during a scripted demo. */
   readonly look: string | null;
-  /** The demonstration being played, with its latest caption key (`say`). `over` is true once its ending shows. */
+  /** The scripted demo being played, with its latest caption key (`say`). `over` is true once its closing text shows. */
   readonly showing: {
     readonly id: string;
     readonly say: string | null;
@@ -57,25 +51,22 @@ export interface Screen {
     readonly name: string;
     readonly press: () => void;
   } | null;
-  /** Set by an open lesson to handle the presentation remote's presses instead of the run. */
+  /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /** True if the open lesson has no current or upcoming prediction question whose answer the map could give away. */
   readonly betSettled: boolean;
-  /**
-   * While the user is placing the draggable storm that makes links lossy: its duration in microseconds. Otherwise
-   * null.
-   */
+  /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
   readonly storm: number | null;
   readonly subject: string | null;
   /** The glossary entry open over the page, or null. */
   readonly term: Term | null;
-  /** The name of the metric whose underlying operations were last opened. */
+  /** Name of the metric that the user last opened to see the operations behind it. */
   readonly cases: string | null;
   /** Single-key shortcuts that the case study on screen overrides. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
 
-/** The two clients whose phones are shown: the selected ones, or else the first two. */
+/** The two clients whose cards are shown: the selected ones, or else the first two. */
 export function shownPhones<T extends { readonly client: string }>(
   { cards }: Screen,
   phones: readonly T[],

@@ -4,7 +4,7 @@ import { placeName } from '../../i18n/names.ts';
 
 type Table = Readonly<Record<string, string>>;
 
-/** A key such as `person.fan-#` names every id that has a number in the place of `#`. */
+/** Looks up display names for `ids`. A text key such as `person.fan-#` matches any id with a number in place of `#`. */
 function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = ''): Table {
   const find = (id: string) => {
     const key = `${prefix}.${id}${suffix}`;
@@ -22,8 +22,8 @@ function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = '
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
 /**
- * Drops the renamed ids from a table, so that a place or person renamed by a case study does not keep its built-in
- * short name.
+ * Returns `table` without the ids in `renamed`, so that a site or client renamed by a case study does not keep its
+ * built-in short name.
  */
 const without = (table: Table, renamed: Table): Table =>
   Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
@@ -32,7 +32,7 @@ export function withNames(words: Messages, text: Table, scenario: Scenario): Mes
   const { sites, hosts, clients, fibres, cuts, services } = scenario;
   const placeIds = idsOf([...sites, ...hosts]);
   const places = namesOf(text, 'place', placeIds);
-  // A key that no phone has stands for its owners.
+  // Look up display names for keys as well as clients, so that a key can be shown by the name of its owners.
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
   const people = namesOf(text, 'person', [...idsOf(clients), ...keys]);
   const sideIds = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));

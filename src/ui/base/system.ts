@@ -65,8 +65,8 @@ export function useReadings(
 }
 
 /**
- * The case study's text for this key, with its metric values filled in. Null if the text is missing or they are
- * not measured yet.
+ * The case study's text for `key`, with metric values filled in. Null if the text is missing or the metrics are not
+ * measured yet.
  */
 export function useSystemText(key: string | undefined): string | null {
   const { system } = useShell();

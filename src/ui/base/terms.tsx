@@ -52,7 +52,8 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // A custom element keeps the text in one box inside a flex container and matches no CSS rule.
+    // Wrap the pieces in one element so that a flex parent does not split them. A custom tag avoids matching existing
+    // CSS rules.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -93,9 +94,8 @@ function relinkSoon(): void {
 }
 
 /**
- * Sets href on the first visible occurrence of each term, which only the DOM can identify. Changing only an
- * attribute avoids re-rendering and live-region announcements. Each dialog and details element counts as a
- * separate screen.
+ * Links only the first visible occurrence of each glossary term on the page, and in each dialog or details element.
+ * Sets `href` directly, to avoid re-renders and screen reader announcements.
  */
 function relink(): void {
   isDue = false;

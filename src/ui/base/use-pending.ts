@@ -3,8 +3,8 @@ import { useApp } from './context.ts';
 import { useReadings } from './system.ts';
 
 /**
- * The payments in view that are Pending, and those that ever were. They are readings, so that they change at the
- * same moments as a scoreboard that shows them too.
+ * Counts the payments that are pending now, and that ever were. Uses the scoreboard's metric queries, so that both
+ * update together.
  */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(

@@ -7,7 +7,10 @@ import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
-/** A plain scenario with kinds of data may borrow a system. */
+/**
+ * True if a case study may apply to the scenario. A custom scenario that declares data types (`keys`) may borrow a
+ * built-in case study.
+ */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO
@@ -37,7 +40,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
   const found = current?.system;
-  // Report omitted parts once for each scenario, after any other notice has closed.
+  // Report a case study's omitted parts once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
   useEffect(() => {

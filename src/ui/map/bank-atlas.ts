@@ -36,8 +36,7 @@ function placements(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // Remove the banks from the landmasses' hosts, so that cutting off a bank does not shade any land as a partition
-  // side.
+  // Exclude the banks from the hosts that determine land shading, so that cutting off a bank shades no part of the map.
   rings: atlas.rings.map((ring) => ({
     ...ring,
     hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),

@@ -18,7 +18,7 @@ const PADDING = 6;
 
 const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: 'Ⅱ', crashed: '✕' } as const;
 
-/** Places the card below its value label if it fits, else above, else beside; always inside the map. */
+/** Places the replica popup below its value label if it fits, else above, else beside; always inside the map. */
 function cornerOf(layout: MapLayout, { rect }: SignBox, height: number): Point {
   const x = Math.max(MARGIN, Math.min(layout.width - WIDTH - MARGIN, rect.x));
   const below = rect.y + rect.height + MARGIN;
@@ -55,7 +55,10 @@ interface CardProps {
   readonly copies: readonly SignModel[];
 }
 
-/** The read-only card shown on focus. Hidden from screen readers: the label's name has the same content. */
+/**
+ * The read-only replica popup shown on focus. Hidden from screen readers, as the value label's accessible name has the
+ * same content.
+ */
 export function CityPreview({ layout, box, copies }: CardProps) {
   const { x, y } = cornerOf(layout, box, copies.length * ROW.shown + 2 * PADDING);
   return (
@@ -83,7 +86,7 @@ const closing = (action: MapAction, close: () => void): MapAction => {
   return { ...action, act, ...(more && { more: more.map((each) => closing(each, close)) }) };
 };
 
-/** The interactive card: one button per replica, with the actions of a single replica's value label. */
+/** The interactive popup of a city's replicas: one button each, with that replica's usual actions. */
 export function CityCard({
   layout,
   box,
@@ -101,14 +104,14 @@ export function CityCard({
   const all = useRef<HTMLFieldSetElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   useEffect(() => {
-    // The user opened the card explicitly, so move the focus into it.
+    // The user opened the popup explicitly, so move the focus into it.
     all.current?.querySelector('button')?.focus({ preventScroll: true });
   }, []);
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
       if (!(event.target instanceof Node && all.current?.contains(event.target))) onDone();
     };
-    // After a touch the focus may be on the value label; Escape must close the card from there too.
+    // After a touch the focus may be on the value label; Escape must close the popup from there too.
     const escape = (event: KeyboardEvent): void => {
       if (event.key === 'Escape' && !all.current?.contains(document.activeElement)) onDone();
     };
@@ -138,7 +141,7 @@ export function CityCard({
       aria-label={sign.name}
       onPointerDown={(event) => event.stopPropagation()}
       onBlur={({ relatedTarget }) => {
-        // After a touch, the emulated mousedown focuses the tapped value label; that must not close the card.
+        // After a touch, the emulated mousedown focuses the tapped value label; that must not close the popup.
         const own = relatedTarget?.closest(`[data-host="${sign.host}"]`) ?? null;
         if (relatedTarget && !own && !all.current?.contains(relatedTarget)) onDone();
       }}

@@ -48,8 +48,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // For services other than the displayed one, show one replica's value and ignore lag: their replicas share a
-  // site and differ for only a millisecond.
+  // Choose the replicas whose value the shared label shows, preferring those that store data and belong to the
+  // displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

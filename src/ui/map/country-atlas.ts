@@ -1,6 +1,6 @@
 /**
  * Builds the map layout of a scenario in India; lazy-loaded with the country's outline. Hosts in one city fan out
- * beside it and share a value label. Cables between cities use predefined curves.
+ * beside it and share a value label. Links between cities use predefined curves.
  */
 import { ABROAD, ARABIAN_SEA, BOWS, CITY_DRAWINGS, COUNTRY, STATES } from '../../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
@@ -12,7 +12,7 @@ import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** REACH: a host's distance from its city, in drawing units. WIDEST_STEP: most degrees between two hosts. */
+/** REACH: a host's distance from its city, in drawing units. WIDEST_STEP: maximum angle between two hosts, in degrees. */
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
@@ -23,7 +23,7 @@ const LEAST_SPAN = 8;
 
 type Cities = Record<string, string[]>;
 
-/** Groups hosts by city: by region if a site of that name exists and has no hosts, otherwise by site. */
+/** Groups hosts by city: a host's region, if that is also the name of a hub site without hosts, or else its site. */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
@@ -52,14 +52,17 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...shared.map(([place]) => place),
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
-  /** The node where a site's cables end: the site itself if it has several hosts and is a node, else its first host. */
+  /**
+   * The map node at which a site's links end: the site's hub node if it has one and several hosts, otherwise its first
+   * host.
+   */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
   /**
-   * True if the site has one host. That host's value label then takes the spot predefined for the city's client
-   * pin.
+   * True if the site has only one host, whose value label then takes the map position otherwise used for the city's
+   * clients.
    */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
@@ -138,8 +141,8 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    // On a phone screen, curve satellite links further out, because the cities' racks and clients fill the space
-    // beside the cable.
+    // On a phone screen, curve satellite links further out, to clear the hosts and clients drawn beside the terrestrial
+    // link.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });

@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import { lazyModule } from '../../store/app/lazy-module.ts';
 import type { LazyModule } from '../../store/app/lazy-module.ts';
 
-/** The map's menus and cards, loaded on the first touch or when one opens. */
+/** The map's menus and popups, loaded on the first touch or when one opens. */
 export const opened = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
 export const drawnPlates = lazyModule(() => import('./plates.ts'));

@@ -11,14 +11,14 @@ interface CableProps {
   readonly layout: MapLayout;
   readonly curve: CableCurve;
   readonly cable: CableModel;
-  /** Where the line that the user is drawing cuts this cable, per mille of its length, or null. */
+  /** Where the user's drag crosses this link, per mille of its length, or null. */
   readonly marked: number | null;
   /** True if a message was lost at the cut and a cross is drawn in the gap. */
   readonly died: boolean;
   readonly onPick: (fibre: string) => void;
 }
 
-/** The four strands of a cut end: [angle from the cable's axis, length in units]. */
+/** The four frayed strands drawn at a cut cable's end: [angle from its axis, length in drawing units]. */
 const STRANDS = [
   [-0.62, 0.66],
   [-0.2, 0.9],

@@ -39,7 +39,7 @@ export function ClientMarks(props: {
 
 type Scale = Pick<MapLayout, 'kind' | 'room' | 'unit'>;
 
-/** Boxes drawn for a queue. The count beside them shows longer lengths. */
+/** Maximum number of boxes drawn for a queue. The count beside them gives the full length. */
 const BOXES = 8;
 /** Length from which a queue is flagged as long; well above a normal burst of messages. */
 export const LONG_QUEUE = 24;

@@ -103,7 +103,7 @@ export const MapLand = memo(function MapLand({
         key={washes.areas.length > 0 ? 'washed' : 'plain'}
       >
         {washes.areas.map((area, i) => (
-          // Several sides on one land can share a pattern.
+          // The key uses the index, because several partition sides on one landmass can share a pattern.
           <Wash key={`${area.land}-${i}`} ids={ids} {...area} />
         ))}
       </g>

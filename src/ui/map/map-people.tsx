@@ -4,8 +4,8 @@ import { AS_BUTTON, AS_IMAGE } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 
 /**
- * A line from a client's pin on the map to that client's phone beside the map. `y` is where it meets the map's
- * right edge, in pixels.
+ * A line from a client's map pin to that client's card beside the map. `y` is where it meets the map's right edge, in
+ * pixels.
  */
 export interface Tether {
   readonly client: string;
@@ -41,7 +41,7 @@ export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: re
   });
 }
 
-/** Draws the clients' pins. The client Asha is a disc and Ravi a rounded square, as on their phones beside the map. */
+/** Draws the clients' map pins. The client Asha is a disc and Ravi a rounded square, as on their cards beside the map. */
 export function MapPeople({
   layout,
   people,
@@ -51,7 +51,7 @@ export function MapPeople({
   layout: MapLayout;
   people: readonly PersonModel[];
   carried: DraggedPin | null;
-  /** If set, the pins are buttons. */
+  /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
   // In presenter view the client's initial is large enough to fill the pin.
@@ -62,7 +62,7 @@ export function MapPeople({
     if (!spot) return null;
     const held = carried?.client === client ? carried : null;
     const { foot } = spot;
-    // A dragged pin is drawn above the finger.
+    // Draw a dragged pin above the finger, so that it stays visible.
     const pin = held ? { x: held.at.x, y: held.at.y - 1.9 * layout.unit } : spot.pin;
     const over = layout.nodes[held?.over ?? ''];
     return (

@@ -47,11 +47,11 @@ export interface MapSceneProps {
   readonly onSigns: ReactNode;
 }
 
-/** Left out where the map's edge would cut it off. */
+/** The sea's name on the map. Omitted if the map's edge would clip it. */
 function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
   const { seaName: at, width, height, unit } = layout;
   const size = 0.8 * unit;
-  // A letter with its spacing is narrower than the font size.
+  // Using the font size as each letter's width is a safe overestimate, even with letter spacing.
   const box = at && { x: at.x, y: at.y - size, width: name.length * size, height: 1.5 * size };
   if (!box || !contains({ x: 0, y: 0, width, height }, box)) return null;
   return (

@@ -17,7 +17,7 @@ import type { Plates } from '../../render/plates.ts';
 import type { CableCutMark } from '../../render/stroke.ts';
 import { fitTo } from '../../render/text-width.ts';
 
-/** Memoised map layout. Changed digits in a value keep the layout; a change of length recomputes it. */
+/** Memoised map layout. It is recomputed when a displayed value changes length, not when only its digits change. */
 export const useLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
@@ -54,8 +54,8 @@ type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) =
 const noClientMoves: ApplyClientMoves = (whole) => whole;
 
 /**
- * The layout with moved clients at their new hosts. Unchanged until the lazy-loaded function that moves them
- * (`roamed`) is available.
+ * The layout with each moved client drawn at its new host. Unchanged until `roamed`, the lazy-loaded function that does
+ * this, is available.
  */
 export const useMovedClients = (
   whole: MapLayout,
@@ -119,7 +119,7 @@ export const previewOf = (
   };
 };
 
-/** Adds to each partition group the junction nodes that lie between its replicas. */
+/** Adds to each partition side the map's junction nodes (sites without hosts) that lie between its replicas. */
 export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   layout: MapLayout,
@@ -127,8 +127,7 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
 /**
- * Returns the model with each partition side's label extended to cover the junction nodes between that side's
- * replicas.
+ * Adds to each partition side the map nodes without replicas that lie between its hosts, for placing that side's label.
  */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));

@@ -39,7 +39,7 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
               {character}
             </text>
           );
-        // Only digits flip, so a word at this position counts as an empty previous digit.
+        // Only digits get the flip animation, so if a word was at this position, flip from blank.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         const cellBox = {
@@ -279,7 +279,7 @@ export function LeaderTag(props: {
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
   const width = Math.min(box.flag.width, wanted);
-  // A badge narrower than the space reserved for it is aligned to the end next to the value label.
+  // If the leader badge is narrower than its reserved space, align it next to the value label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
@@ -360,7 +360,10 @@ export function MapSigns({
   });
 }
 
-/** Leader flags are drawn outside the label buttons, because assistive tools click the centre of a button's box. */
+/**
+ * Draws the leader badges outside the labels' buttons. Inside, they would shift a button's centre, where assistive
+ * tools click.
+ */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);

@@ -80,7 +80,7 @@ export interface MapStageProps {
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
   readonly onCable?: (fibre: string) => void;
-  /** Action of the button on a selected cable. If absent, only `onCable` is called. */
+  /** Returns the action for the button shown on a selected link. If absent, only `onCable` is called. */
   readonly cableAction?: (fibre: string) => MapAction | null;
   /** Action of the button on a tapped value label. If null or absent, a tap only shows the reachable hosts. */
   readonly signAction?: (host: string) => MapAction | null;
@@ -101,7 +101,7 @@ export interface TrafficProps {
   readonly signs: MapModel['signs'];
   /** Areas occupied by labels and overlays. */
   readonly taken: readonly Rect[];
-  /** Where tags are drawn: over the messages and nodes. */
+  /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;
 }
 
@@ -204,7 +204,7 @@ export function MapStage(props: MapStageProps) {
     setPicked({ kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
-    // A label shared by several replicas instead opens a list, where the user picks the replica.
+    // Tapping a label shared by several replicas opens a list of them instead of calling `onSign`.
     else if (!replicasOfSign(model, id)) onSign?.(id);
   };
   const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });

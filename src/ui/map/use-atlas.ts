@@ -60,7 +60,7 @@ export function useAtlas(scenario: Scenario): SignedAtlas {
   const atlasOf = map.now();
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
-    // A failed load is retried with the next run; until then the map shows only sea.
+    // If the map layout failed to load, show only sea. The load is retried with the next run.
     if (!atlasOf)
       map
         .load()

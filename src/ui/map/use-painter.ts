@@ -49,15 +49,15 @@ interface PainterInput {
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /** Called only when there is a change in which cut cables show a cross for a lost message. */
+  /** Called when the set of cut links that show a lost-message cross changes. */
   readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
 /**
- * How long the gap in a cut cable stays widened after showing a lost message's cross. Without the delay it would
- * flicker, as vote requests are lost several times a second.
+ * How long a cut link's gap stays widened to fit a lost message's cross. Messages are lost several times a second, so
+ * it would otherwise flicker.
  */
 const GAP_STAYS_MS = 2000;
 

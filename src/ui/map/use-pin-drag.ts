@@ -14,7 +14,7 @@ export interface DraggedPin {
 
 export interface PinDragOptions {
   readonly layout: MapLayout;
-  /** Undefined disables dragging. */
+  /** Called when a client's pin is dropped on a host. Undefined disables dragging. */
   readonly onCarry: ((client: string, host: string) => void) | undefined;
   readonly onHold: (held: boolean) => void;
   readonly onTap: (client: string) => void;

@@ -45,7 +45,7 @@ const useOncePerFrame = (
   const onViewRef = useRef(onView);
   useLayoutEffect(() => {
     onViewRef.current = onView;
-    // The view was changed from outside this hook.
+    // The zoom or pan was changed from outside this hook, so continue from the new view.
     if (view !== reported.current) pending.current = view;
     reported.current = view;
   });

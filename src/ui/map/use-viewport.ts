@@ -12,7 +12,7 @@ import { closerPlates, drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
 export interface MapViewport {
   readonly whole: MapLayout;
   readonly view: MapViewTransform;
-  /** The `whole` layout transformed by `view`. */
+  /** The full map's layout, with the current zoom and pan applied. */
   readonly layout: MapLayout;
 }
 

@@ -87,8 +87,8 @@ function usePreloadSystemPage(panel: PanelId | null): void {
 }
 
 /**
- * The checker gives no proof for data that is neither a register nor a CRDT, so "See why" opens the panel that
- * lists the affected operations instead.
+ * The panel to show. "See why" needs a proof, which exists only for registers and CRDTs; other data gets the list of
+ * affected operations.
  */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
@@ -100,8 +100,8 @@ export function PanelHost() {
   const panel = useApp(shownPanel);
   usePreloadSystemPage(panel);
   const stack = usePanelStack(panel);
-  // A panel can highlight a moment of the run on the map. Restore the keyboard focus only when both the panel and
-  // that highlight are closed.
+  // A panel may close in order to highlight a violation on the map (`moment`). Restore the focus only once that
+  // highlight is gone too.
   useFocusBack(useApp((state) => state.panel === null && state.moment === null));
   if (panel === null) return null;
   return (

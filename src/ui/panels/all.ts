@@ -28,7 +28,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   mistakes: { fetch: async () => (await import('./bugs/bugs-panel.tsx')).BugsPanel },
   cap: { fetch: async () => (await import('./cap/cap-panel.tsx')).CapPanel },
   cases,
-  // The id that stored runs and lessons have for the reconciliation.
+  // Alias of the cases panel: saved runs and lessons use this id for its reconciliation view.
   bill: cases,
   histories: { fetch: async () => (await import('./consistency/all.ts')).HistoriesPanel },
   ladder: { fetch: async () => (await import('./consistency/all.ts')).ConsistencyModelsPanel },

@@ -15,7 +15,7 @@ import { amountAsked } from '../text/phone-text.ts';
 interface Miss {
   readonly write: OperationRecord;
   readonly reader: OperationRecord;
-  /** `host` answered the reader; `holder` had the write. */
+  /** `host` is the host that replied to the read; `holder` is one that had the missed write. */
   readonly host: string | null;
   readonly holder: string | null;
 }
@@ -87,8 +87,8 @@ export function causeText(
 }
 
 /**
- * True if both sides of a partition acknowledged a write. One-way blocks do not count: one side still hears the
- * other.
+ * True if both sides of a partition acknowledged a write. One-way blocks do not count, as one side still receives from
+ * the other.
  */
 export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
   const { kind, pair } = violation.cause;

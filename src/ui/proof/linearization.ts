@@ -1,7 +1,6 @@
 /**
- * Builds a linearization of a valid history, grouping operations as the online checker does (zones.ts): updates
- * that build on each other form a chain, together with their readers. A chain that finished before another comes
- * first.
+ * Orders a linearizable history sequentially. Updates that build on each other form a chain with their reads, and the
+ * chains are sorted by time.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 import { operationsWithReplies } from '../text/evidence.ts';
@@ -17,7 +16,7 @@ const INITIAL = 0;
 const changes = ({ op, outcome }: OperationRecord): boolean =>
   op.f !== 'read' && outcome !== 'declined';
 
-/** Returns the version that an operation observed: INITIAL if it found no value, null for a blind write. */
+/** Returns the version that an operation observed: INITIAL if it found no value, null for a write that reads nothing. */
 const sawOf = (one: OperationRecord): number | null =>
   one.seen?.id ?? (changes(one) ? null : INITIAL);
 

@@ -63,8 +63,7 @@ export function MomentPlate(shown: ShownMoment) {
 }
 
 /**
- * Returns the map highlights for the moment that caused a violation. They render only while the playhead is at
- * that moment.
+ * Returns the map highlights for a violation's cause. They render only while the playhead is at the time of that cause.
  */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
@@ -134,7 +133,9 @@ interface Seen {
   readonly died: boolean;
 }
 
-/** Returns the missed message's position on its link. Null if none was sent or the frame has not arrived. */
+/**
+ * Returns the missed message's position on its link. Null if none was sent or the animation frame is not available yet.
+ */
 function messageAt(
   { scenario }: EvidenceContext,
   { moment }: ShownMoment,

@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in the proof. `misled` would have to come both after and before another operation;
-   * `clash` is that other operation.
+   * The operation's role in the proof: `misled` got the wrong reply, and would have to be ordered both before and after
+   * `clash`.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
@@ -13,7 +13,7 @@ export interface ProofDiagramModel extends ProofShape {
   readonly bars: readonly PictureBar[];
 }
 
-/** The two conflicting orders, as indices into the proof's operations. Common to runs and imported histories. */
+/** The two contradictory orderings, as indices into the proof's operations. Used for both runs and imported histories. */
 interface Contradicting {
   readonly after: readonly Step[];
   readonly before: readonly Step[];
@@ -25,8 +25,8 @@ interface Step {
 }
 
 /**
- * Returns each operation's role in a proof, and the ordering arrows. `blame` is the operation answered last, which
- * may only have revealed the violation.
+ * Returns each operation's role in a proof, and the arrows that order them. `blame` is the index of the operation that
+ * revealed the violation.
  */
 export function proofRoles(
   contradiction: Contradicting | null,

@@ -96,7 +96,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** Marks the time from which no later event can make the history valid. */
+/** Marks the point after which no later event can make the history valid. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

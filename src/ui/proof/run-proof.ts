@@ -81,7 +81,7 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 }
 
 /**
- * First tries a minimal proof that uses only the reader, the write it missed and the version it saw. Falls back to
+ * Builds a violation's proof. Tries a minimal one first (the read, the write it missed and the version it saw), then
  * the full proof.
  */
 function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
@@ -94,8 +94,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Uses the proof's steps to reclassify a generic `order` violation as `fork`, `stale` or `backwards`. The online
- * checker restarts after each violation, so it can report later ones only as `order`.
+ * Refines a generic `order` violation to `fork`, `stale` or `backwards` from its proof. After its first violation the
+ * online checker lacks the history to tell.
  */
 function reclassify(
   violation: FoundViolation,
@@ -125,7 +125,7 @@ function mustText(
 ): NonNullable<RunProof['must']> {
   const name = operationLabeler(evidence, operations);
   const [a, b] = [operations[0]!, operations[1]!];
-  // With just two operations by different clients, the client's name is enough as a label.
+  // With just two operations by different clients, each can be labelled by its client's name alone.
   const involved = new Set(
     [...after, ...before].flatMap(({ from, to, reader = from }) => [from, to, reader]),
   );

@@ -1,6 +1,6 @@
 /**
- * Closes the panel and shows the moment that caused a violation. Only the playhead moves; the run is unchanged and
- * later resumes where it was.
+ * Closes the panel and seeks to the time of a violation's cause. The run is unchanged, and playback later resumes where
+ * it was.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';

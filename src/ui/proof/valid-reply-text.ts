@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Returns the last update that completed before the violating operation began; its value would have been a valid
- * reply. Null if the violation's two versions fork or neither is newer.
+ * Returns the last update that completed before the violating operation began, whose value would have been a valid
+ * reply. Null if that is not certain.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],
@@ -33,7 +33,7 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // A blind write depends on no version, so it could be ordered anywhere.
+  // A blind write (one that reads nothing) could be ordered anywhere, so no reply is certainly valid.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

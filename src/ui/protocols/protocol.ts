@@ -12,7 +12,7 @@ export interface PartsProps {
   readonly inside: ReplicaInspection | null;
 }
 
-/** The protocol features that a service simulates and omits under its current configuration. */
+/** The protocol features that are simulated, and those omitted, under a service's current configuration. */
 export interface SimulatedFeatures {
   readonly follows: string;
   readonly executed: readonly string[];

@@ -167,8 +167,8 @@ const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
 const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
 
 /**
- * Returns whether the guided intro has revealed the mode selector (`rule`) and the verdict. The verdict appears
- * with the reply to the client Ravi.
+ * Returns whether the guided intro has revealed the mode selector (`rule`) and the verdict. The verdict appears once
+ * the client Ravi gets a reply.
  */
 function revealedParts({ openingStep, facts }: State): {
   readonly rule: boolean;
@@ -241,7 +241,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
       )}
       <Toast />
       {lesson ? <lesson.LessonBar /> : <Bar />}
-      {/* The prerendered page puts its four static maps last, so that on a slow connection the text appears first without layout shift. */}
+      {/* The four static maps come last in the prerendered HTML, so that on a slow connection the text appears first, without layout shift. */}
       {still === true && place}
     </main>
   );

@@ -5,7 +5,7 @@ import type { SentenceParts, TextContext } from './parts.ts';
 export const isBlockNote = (event: Happening): event is BlockNote =>
   event.kind.startsWith('block-');
 
-/** Describes a log event of a protocol that agrees on blocks. */
+/** Describes a log event from a blockchain consensus protocol. */
 export function blockSentence(
   { inside }: TextContext,
   parts: SentenceParts,
@@ -16,6 +16,6 @@ export function blockSentence(
   return inside.blocks.log[note.kind]({ ...facts, what, place: parts.place, ...parts.chorus });
 }
 
-/** A block's id as four hexadecimal digits, or the paper's word for a vote for no block. */
+/** Formats a block's id as four hex digits, or as "nil" for a vote for no block. */
 export const shortHash = (id: number | null): string =>
   id === null ? 'nil' : `#${(id % 0x10000).toString(16).padStart(4, '0')}`;

@@ -98,7 +98,7 @@ function agreeText(words: Messages, { facts, slice, scenario }: CaptionState): s
   });
 }
 
-/** Summarizes a payment still in flight, for the guided intro's caption before the payment's result is known. */
+/** Summarizes an in-flight payment for the guided intro's caption, before its result is known. */
 function inFlightPayment(scenario: Scenario, open: OperationRecord) {
   const client = scenario.clients[open.client]?.id ?? '';
   return { client, amount: amountAsked(open), outcome: open.outcome };
@@ -128,8 +128,7 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // The caption about the refused payment was already shown while Ravi's payment was in flight, so now describe
-  // Ravi's.
+  // Once the client Ravi's payment has succeeded, caption that instead of the client Asha's refused payment.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
@@ -177,7 +176,8 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
   );
   if (primaries.length > 0)
     return plainCaption(free.splitBrain({ names: list(primaries, words.and) }));
-  // Custom quorum levels can make the AP mode refuse requests; if so, describe the levels.
+  // True if every partition side answers on its own, as AP does by default. Custom quorum levels can prevent that and
+  // need another caption.
   const alone = slice.groups.every(({ statement }) => statement === 'answers-alone');
   const votes = isVoted(mode);
   const byLevels = isTuned(mode) || (!votes && slice.groups.length > 1 && !alone);
@@ -250,7 +250,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // At SERIAL only an injected bug causes violations.
+  // At consistency level SERIAL, lag cannot cause violations; only an injected bug can.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
@@ -262,7 +262,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/** Names the sites without a replica whose clients are cut off from the host they use. Null if there are none. */
+/** Names the sites that have no replica and whose clients are cut off from their host. Null if there are none. */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,

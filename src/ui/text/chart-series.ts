@@ -14,7 +14,7 @@ export interface ChartPoint {
 export interface SideLine {
   /** Index into `Metrics.periods`. */
   readonly period: number;
-  /** Null when there is no partition. */
+  /** The partition side that this belongs to. Null when there is no partition. */
   readonly side: ShownSide | null;
   readonly points: readonly ChartPoint[];
 }

@@ -15,7 +15,7 @@ export const askedHost = (
 ): string => services[service]?.hosts[replica] ?? '';
 
 interface Whereabouts {
-  /** The host that the client was moved to, or null if the client is at home. */
+  /** The host that the client was moved to, or null if it is at its original location. */
   readonly movedTo: string | null;
   readonly place: string;
 }

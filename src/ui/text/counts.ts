@@ -13,7 +13,7 @@ export interface AnsweredRow {
   readonly name: string;
   readonly answered: number;
   readonly closed: number;
-  /** Computed lazily on first access. */
+  /** The operations behind this count, computed lazily on first access. */
   readonly operations: readonly OperationRecord[];
 }
 
@@ -29,8 +29,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Returns the rows of answered requests: one per side of the partition. Without a partition, or if a partition
- * could split a city, one per city that has or had clients.
+ * Returns the rows of the answered-requests table: one per partition side, or one per city if there is no partition or
+ * a city could be split.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;
@@ -54,7 +54,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
     const side: RowFor = (one) => sideOf.get(askedHost(scenario, one));
     return groups.map(({ name }) => rowOf(name, sideName(words, scenario, [name]), side));
   }
-  // Group by the client's location at invocation, because clients may use any replica in their city.
+  // One row per city: count each request under the city that its client was in when it was sent.
   const cityOf = cityIn(scenario);
   const byPlace = scenario.sites.map(({ id }) => cityOf(id));
   const from: RowFor = ({ place }) => byPlace[place];
@@ -74,8 +74,8 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
 }
 
 /**
- * Returns the ids of operations involved in violations: for a fork, all payments that started from the same
- * version; otherwise the operation that the checker blames.
+ * Returns the ids of the operations in violations: those that the checker flagged, plus any other payments made from
+ * the same version as a double spend.
  */
 export function violatingOperationIds({ slice }: Pick<MeterState, 'slice'>): readonly number[] {
   const { operations, violations } = slice;

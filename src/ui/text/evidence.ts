@@ -27,8 +27,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments that the checker blames, by the version they started from. Each entry is a list because version
-   * ids are not unique: all wallets start at version 0.
+   * The payments that the checker flagged, by the version that they read. A list, because different wallets share the
+   * initial version id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {

@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Returns where to show a client connected to `host`: at that host or, if that is its default host and lies at
- * another site, at the client's own site (then `home` is true).
+ * Names the location of a client that uses `host`: normally that host, but the client's home site (`home`) if it uses
+ * its default host remotely.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

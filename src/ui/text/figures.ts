@@ -57,7 +57,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** Names the chart of replicas behind, which covers every kind of data in the focused service. */
+/** Returns the title of the chart of lagging replicas, which covers all data types in the displayed service. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

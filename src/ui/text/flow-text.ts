@@ -23,7 +23,7 @@ export interface FlowWords {
 const lookUp = ({ text, scenario }: FlowWords, key: string): string | undefined =>
   Object.hasOwn(text, key) ? fillInSettings(text[key], scenario) : undefined;
 
-/** Names the interactive clients that use this key, or else the key itself. */
+/** Names the interactive clients that use this key or, if there are none, the key itself. */
 export function ownerOf(
   { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
   key: Key,
@@ -36,7 +36,7 @@ export function ownerOf(
 const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
-/** The case study's sentence with this key, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
+/** Returns the case study's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
 function sentence(speech: FlowWords, key: string, trail: Trail): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(speech.words, address.split(':')[0]!);
@@ -63,7 +63,7 @@ export const paymentText = (speech: FlowWords, { to, amount }: Trail): string =>
 export const trailName = (speech: FlowWords, trail: Trail): string =>
   `${payerOf(speech, trail)}: ${paymentText(speech, trail)}`;
 
-/** Returns the receipt that a client sees, based only on the replies that it received. */
+/** Returns the payment status shown to a client, based only on the replies that it received. */
 export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> {
   const { phone } = speech.says;
   const { outcome: usual } = speech.words;
@@ -133,8 +133,8 @@ export function callName(
 }
 
 /**
- * A call's effect at the callee. A commit or undo call counts as done once it has changed the state of the earlier
- * call that it targets.
+ * What a call did at the called service. An undo is `done` if its target was undone or refused; a commit has no effect
+ * while its target is still held.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;

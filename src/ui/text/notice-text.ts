@@ -17,7 +17,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'handNothing':
     case 'locked':
       return notices.changesNothing;
-    // The caller supplied the finished text.
+    // The caller supplied the notice's final text, so no lookup is needed.
     case 'told':
       return text('story');
     case 'rerouted':

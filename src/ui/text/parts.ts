@@ -91,7 +91,7 @@ export class SentenceParts {
     return this.line.operations.find((operation) => operation.id === parentOperation(id));
   }
 
-  /** Names an operation. Repeated background operations get one collective name. */
+  /** Names an operation. Repeated operations by background clients get one collective name. */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);
     if (!record) return none;

@@ -2,11 +2,11 @@ import type { Happening } from '../../engine/index.ts';
 import type { Ballot, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
-/** Formats a ballot as a decimal that sorts like it, e.g. "2902.04" for the fourth replica's. */
+/** Formats a Paxos ballot as "number.proposer", which preserves its order, e.g. "2902.04" for the fourth replica. */
 export const ballotNumber = ([number, proposer]: Ballot): string =>
   `${number}.${String(proposer + 1).padStart(2, '0')}`;
 
-/** Formats a ballot with its proposer, e.g. "2902.04 (Andheri)". Under one injected bug it has no proposer. */
+/** Formats a ballot with its proposer, e.g. "2902.04 (Andheri)". One injected bug produces ballots without a proposer. */
 export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
   ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
 

@@ -1,4 +1,4 @@
-/** The receipt that a client sees for its last operation. It contains only what the client can know. */
+/** The result text shown on a client's card for its last operation, limited to what the client can know. */
 import type { Change, OperationRecord, Replacement, DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
@@ -34,7 +34,8 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A proxy for an account at another bank holds a list of payments, not a balance.
+  // A key such as `bank:account` that holds a list only records payments forwarded to another service, so it has no
+  // balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -72,8 +73,8 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
 });
 
 /**
- * Builds the receipt for an operation. `host` serves the client; `shown` is the client's last known value, if that
- * is not a number.
+ * Builds the result text for a client's operation. `host` serves the client; `shown` is the client's last known value,
+ * if that is not a number.
  */
 export function ticketText(
   words: Messages,

@@ -1,13 +1,13 @@
 import type { RuleInForce } from '../../engine/internal.ts';
 import type { HappeningOfKind, SentenceParts, TextContext } from './parts.ts';
 
-/** The levels that a rule sets, such as "ONE" or "R ONE, W QUORUM"; '' if it sets none. */
+/** Formats the consistency levels that a policy rule sets, such as "ONE" or "R ONE, W QUORUM"; '' if it sets none. */
 export function ruleLevels({ read, write }: Pick<RuleInForce, 'read' | 'write'>): string {
   if (typeof read === 'string' && read === write) return read;
   return [read && `R ${read}`, write && `W ${write}`].filter(Boolean).join(', ');
 }
 
-/** Says what a replica saw, and what its policy made it do. */
+/** Describes a policy change: the signals that a replica observed, and the action that its policy took. */
 export function policySentence(
   { inside }: TextContext,
   parts: SentenceParts,

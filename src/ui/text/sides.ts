@@ -4,8 +4,8 @@ import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
 
 /**
- * Returns a function that maps a host's site to its city. Other sites, and all sites in a one-city scenario, map
- * to themselves.
+ * Returns a function that maps a site to its city. A site without hosts, or any site in a one-city scenario, maps to
+ * itself.
  */
 export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
@@ -24,12 +24,12 @@ export const hasTornCities = (scenario: Scenario): boolean => {
   return hasCities(scenario) && new Set(cities).size < cities.length;
 };
 
-/** A title with more places than this gives the first, and counts the others. */
+/** Maximum place names in a partition side's title. Beyond this, it names the first and counts the rest. */
 const MOST_NAMES = 5;
 
 /**
- * Names the given sides of a partition. A city that is split shows its share of hosts, e.g. "Delhi, Bengaluru and
- * Mumbai (1/3)".
+ * Names the given sides of a partition. A split city shows how many of its hosts are included, e.g. "Delhi, Bengaluru
+ * and Mumbai (1/3)".
  */
 export function sideName(
   words: Messages,

@@ -27,7 +27,10 @@ function cutNamed({ words, scenario }: FaultTextContext, cut: readonly string[])
   return known ? cutName(words, known.id) : null;
 }
 
-/** Describes an intervention as a noun phrase, e.g. "the repair of the harbour" or "Asha’s ₹400". */
+/**
+ * Describes an intervention as a noun phrase, e.g. "the repair of the harbour" (a link) or "Asha’s ₹400" (a client's
+ * payment).
+ */
 export function interventionPhrase(
   { hand: faultContext }: Pick<TimelineTextContext, 'hand'>,
   intervention: Intervention,
@@ -46,7 +49,7 @@ export function interventionPhrase(
     : words.undone.amount({ who, amount: amountIn(intervention.act.change) });
 }
 
-/** Maximum number of sentences shown for one instant; the first ones are the most informative. */
+/** Maximum number of log sentences shown for one instant; the first ones are the most informative. */
 const MAX_SENTENCES = 2;
 /** Number of interventions named before the rest of a long list is summarized as a count. */
 const NAMED = 2;

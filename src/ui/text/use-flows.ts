@@ -1,6 +1,6 @@
 /**
- * Lazy-loads the formatter and texts for runs with multi-step transactions (`Flow`), values that sum their writes,
- * several services or queues.
+ * Lazy-loads the formatter and texts needed only by runs with multi-step transactions (`Flow`), summed values, several
+ * services or queues.
  */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
@@ -48,8 +48,8 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
 }
 
 /**
- * Returns the client whose multi-step transaction is traced: the one that started the latest, unless the user has
- * chosen another since.
+ * Returns the client whose multi-step transaction is traced: the latest to start one, unless the user has selected
+ * another since.
  */
 export function followedIn(slice: RunSummary, chosen: Screen['followed']): string | undefined {
   const latest = latestOf(slice);

@@ -1,6 +1,6 @@
 /**
- * Replica states for the map's value labels, read from animation frames. To save renders, a change is applied
- * together with the next store update.
+ * The replicas' states for the map's value labels, read from animation frames and batched with store updates to save
+ * renders.
  */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -40,7 +40,7 @@ export function useReplicas(app: App): readonly ReplicaFrame[] {
       stop();
       unsubscribeStore();
     };
-    // `shown` only seeds `latest`; the subscription lasts as long as the application.
+    // `shown` is not a dependency: it only initialises `latest`, and the subscription lasts as long as the app.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [app]);
   return shown;

@@ -1,6 +1,6 @@
 /**
- * The only place that creates workers. The page's CSP (`content-policy.ts` in the build) requires Trusted Types
- * for script URLs, and only URLs written by the build reach here.
+ * The only place that creates workers, because the page's CSP requires a Trusted Types policy for script URLs. All URLs
+ * here come from the build.
  */
 import { lifelineName, watchLifeline } from './lifeline.ts';
 

@@ -35,7 +35,7 @@ function open(hear: (message: never) => void, died: (detail: string) => void) {
 
 export const openExaminer: OpenExaminer = open;
 
-/** Starts a batch worker that follows a run, and answers each question with its incident report. */
+/** Starts a batch worker that tracks a run and replies to each request with the run's incident report. */
 export const openWatcher: OpenConnection<WatchQuestion, Incident> = open;
 
 export const openTrial: OpenTrial = (question, hear, died) => {
@@ -44,10 +44,10 @@ export const openTrial: OpenTrial = (question, hear, died) => {
   return close;
 };
 
-/** More workers than this cost more in memory and start-up than they save. */
+/** Maximum worker count: more would cost more in memory and start-up time than they save. */
 const WORKERS_MAX = 8;
 
-/** Runs the engine's tasks on one batch worker a core. */
+/** Runs the engine's tasks in parallel, with one batch worker per CPU core. */
 export function startTasks<Name extends TaskName>(
   name: Name,
   inputs: readonly TaskInput<Name>[],

@@ -34,7 +34,7 @@ export interface BugSearchResult {
 }
 
 export type FromTrial =
-  /** Sent once per sample, in order. */
+  /** The measurements of one sampled run. Sent once per run, in order. */
   | { readonly kind: 'sampled'; readonly values: Sampled }
   /** Progress: this many runs so far, none violating the property. */
   | { readonly kind: 'tried'; readonly runs: number }

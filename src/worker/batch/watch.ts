@@ -1,4 +1,7 @@
-/** Follows the run on screen for its incident report. It simulates on where it can, and otherwise starts again. */
+/**
+ * Simulates the on-screen run to produce its incident report, continuing the previous simulation if possible and
+ * restarting otherwise.
+ */
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { Watch, incidentOf } from '../../engine/internal.ts';
@@ -9,7 +12,7 @@ export interface WatchQuestion extends TimedRun {
   readonly thresholds: Thresholds;
 }
 
-/** The interventions that `run` adds to the watched run, if they all lie ahead of it; otherwise null. */
+/** The interventions that `run` adds to the watched run, or null unless all are later than the time simulated so far. */
 function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
   const { length } = simulation.run.interventions;
   const added = run.interventions.slice(length);

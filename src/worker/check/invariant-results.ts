@@ -13,7 +13,7 @@ export interface InvariantReport {
   readonly first: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
   /** History indices of the operations that show the first violation. */
   readonly operations: readonly number[];
-  /** Details of those operations for an imported history; empty for a simulated run. */
+  /** Full records of `operations`, for an imported history. Empty for a simulated run. */
   readonly details: readonly ExplainedRecordOperation[];
 }
 

@@ -19,7 +19,7 @@ import type { InvariantReport } from './invariant-results.ts';
 
 export type { Explanation, JudgedRecord, WrittenFormat };
 
-/** The verdict on one history of a file; `broken` if it could not be parsed. */
+/** The verdict on one history in an imported file; `broken` if it could not be parsed. */
 export type HistoryFinding = Verdict | 'broken';
 
 export interface FileQuestion {
@@ -51,7 +51,7 @@ export interface JudgedHistory {
   readonly place: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
-  /** If no data model was specified, all those that support the history's operations. Otherwise empty. */
+  /** If no data model was specified, all data models that support the history's operations. Otherwise empty. */
   readonly fits: readonly RecordedModel[];
 }
 

@@ -39,7 +39,7 @@ interface Hosted {
 
 export class EngineClient {
   private readonly openChannel: OpenChannel;
-  /** Receives the run's events. Whoever holds the client sets it: the view on screen, or a prefetched run. */
+  /** Receives the run's events. Set by this worker client's current owner: the on-screen view or a prefetched run. */
   listener: EngineListener;
   private current: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
@@ -55,8 +55,8 @@ export class EngineClient {
   private answered = 0;
   private frameAsked = false;
   /**
-   * True if the viewed service, key or open panels changed after the pending frame was requested, so that frame
-   * will lack their data.
+   * True if the pending frame is out of date: since it was requested, the user changed the viewed key or the open
+   * panels.
    */
   frameOvertaken = false;
   private loading = false;
@@ -126,7 +126,8 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Do not retain a run with an unacknowledged intervention: it would reappear if the run resumed.
+    // Keep the old run paused in the worker for a quick return, unless an intervention is still in flight: it would
+    // appear unexpectedly on resuming.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -144,8 +145,8 @@ export class EngineClient {
   }
 
   /**
-   * Brings a prefetched run on screen at this checkpoint. If `isShown`, the page already has its frame, and messages
-   * wait for the next `watch` so that painting has the CPU. Otherwise the frame is requested at once.
+   * Makes a prefetched run the displayed one. If its frame is already on the page (`isShown`), messages to the worker
+   * are deferred, to free the CPU for painting.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
@@ -157,8 +158,8 @@ export class EngineClient {
   }
 
   /**
-   * Requests a frame; returns false if another request is pending. `sought` means no intermediate frames are
-   * wanted.
+   * Requests the frame at `time`; returns false if a request is already pending. With `sought` (a seek), no earlier
+   * frames are sent meanwhile.
    */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.intervening || !this.channel) return false;
@@ -317,8 +318,8 @@ export class EngineClient {
   }
 
   private onMessage(message: FromWorker): void {
-    // Note a code download even if it is for a replaced run, because the worker serves the current run only after
-    // it finishes.
+    // Any message shows that the worker is alive, even one about a replaced run. A code download (`fetching`) extends
+    // the timeout.
     this.watchdog.heard(message.type === 'fetching');
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;

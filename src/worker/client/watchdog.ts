@@ -1,5 +1,5 @@
 const SILENCE_MS = 2000;
-/** Extra timeout per operation, because a slow device takes seconds to report a long history. */
+/** Extra timeout per operation in the history, because a slow device takes seconds to send a long one. */
 const PER_OPERATION_MS = 0.1;
 /** Timeout while the worker is loading code: before its first message, or during a fetch. */
 const LOADING_MS = 15_000;
@@ -37,7 +37,10 @@ export class Watchdog {
     this.silentMs = 0;
   }
 
-  /** Adds time spent waiting for a reply about a history of this many operations. True if it is now too long. */
+  /**
+   * Adds `elapsedMs` to the time spent waiting for a reply. True if that exceeds the timeout, which grows with
+   * `operations`.
+   */
   timesOut(elapsedMs: number, operations: number): boolean {
     this.silentMs += elapsedMs;
     const allowedMs = this.isLoadingCode ? LOADING_MS : SILENCE_MS + PER_OPERATION_MS * operations;

@@ -1,10 +1,10 @@
 import type { Simulation } from '../../engine/index.ts';
 import type { RunSummary, TreeBlock } from '../shared/slice-types.ts';
 
-/** How many heights below the lowest tip are sent to the page. */
+/** Blocks are sent to the page down to this many heights below the lowest replica's chain tip. */
 const HEIGHTS = 60;
 
-/** The recent blocks of all running replicas of a service, and where each replica stands. */
+/** Returns the recent blocks of a service's running replicas, and each replica's chain tip and status. */
 export function blockTreeOf(
   simulation: Simulation,
   service: string,

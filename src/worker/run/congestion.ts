@@ -2,7 +2,10 @@ import type { Simulation } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
 
-/** What the map shows of an overload. Absent unless a request was refused, is being retried or meets a waiting room. */
+/**
+ * Overload data for the map. Empty unless a queue has rejected a request, a client is retrying or a waiting room is in
+ * use.
+ */
 export function congestionOf(simulation: Simulation): Pick<RunSummary, 'congestion'> {
   const { scenario, now } = simulation;
   const { rejections, ...clients } = simulation.congestion;

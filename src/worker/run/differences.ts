@@ -72,7 +72,7 @@ function historyPrefixOf(simulation: Simulation): HistoryPrefix {
   };
 }
 
-/** True if partition sides have answered independently and the replicas have not converged since. */
+/** True if partition sides have served requests independently and the replicas have not converged since. */
 function isApart(simulation: Simulation): boolean {
   const { scenario, run, now, cuts } = simulation;
   const cut = scenario.fibres.flatMap(({ id }, fibre) => (cuts[fibre]! >= 0 ? [id] : []));

@@ -9,7 +9,10 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** Returns the key in view if the service has it, or else that of the first client that it has, or its first key. */
+/**
+ * The key to display for a service: `inView` if the service has it, else the first client's key that it has, else its
+ * first key.
+ */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,
@@ -96,7 +99,7 @@ export function holdingsOf(
     ...serviceSignsOf(simulation, looked, flows),
     ...(looked.addsUp && {
       contributions: contributionsOf(simulation.scenario, looked.key, asked),
-      // A shard lacks nothing for not having the other shards' writes.
+      // Report no missing writes for a sharded value: a shard is not expected to have other shards' writes.
       lacking: shardsOf(simulation.scenario).length > 0 ? {} : lackingOf(simulation, looked, asked),
       belowZero: belowZeroOf(simulation, looked),
     }),

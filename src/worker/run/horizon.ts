@@ -46,10 +46,7 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /**
-   * Restarts from the simulation's current time: keeps the slow-down times recorded before it and discards later
-   * ones.
-   */
+  /** Restarts recording at the simulation's current time, discarding the slow-down times recorded after it. */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);

@@ -1,6 +1,6 @@
 /**
- * Periodic clones of a simulation, so that seeking replays little. Spacing is counted in events and adapts to the
- * measured cost of events and clones. Keyframes are thinned to bound memory. They never affect the run's outcome.
+ * Keyframes are periodic clones of a simulation, so that a seek replays only a short stretch. Their spacing adapts to
+ * the cost of cloning, and their number is bounded.
  */
 import type { Micros, Simulation } from '../../engine/index.ts';
 
@@ -12,14 +12,13 @@ interface Keyframe {
 
 const MAX_KEYFRAMES = 48;
 const MIN_KEYFRAMES = 6;
-/** Beyond this many operations, keep fewer keyframes: each uses as much memory as about 5,000 operations. */
+/** Above this many operations, keep one keyframe fewer per `OPERATIONS_PER_CLONE`, which use about as much memory. */
 const LARGE_HISTORY = 90_000;
 const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Maximum cost of a clone, as a fraction of the time spent simulating between two clones. Copy-on-write of the
- * state that they share later adds twice that cost.
+ * Maximum fraction of the simulating time to spend on cloning keyframes. Copy-on-write later costs twice as much again.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
@@ -85,7 +84,7 @@ export class Keyframes {
   private spacing(): number {
     if (this.eventMs <= 0) return SPACING_MAX;
     const events = Math.max(REPLAY_MS, this.copyMs / CLONE_SHARE) / this.eventMs;
-    // In a long run, widen the spacing: closer keyframes would soon be thinned out again.
+    // In a long run, space keyframes further apart, since closer ones would soon be discarded anyway.
     const longRunSpacing = (2 * (this.keyframes.at(-1)?.events ?? 0)) / MAX_KEYFRAMES;
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }

@@ -1,8 +1,6 @@
 /**
- * Wraps `serve` so that the full engine loads only when needed. A Raft run on the guided intro's topology starts
- * at once; any other run, or a mid-run mode switch, first loads the validation schema, Dynamo and the other
- * topologies, while messages queue in order. The first injected fault triggers a prefetch, since a mode change is
- * likely next.
+ * Starts the engine worker with Raft only, which is enough for the guided intro, and lazy-loads the full engine when a
+ * run needs it. Messages queue meanwhile.
  */
 import {
   composeSimulation,
@@ -81,7 +79,7 @@ const breaksSomething = (message: ToWorker): boolean =>
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
-    // Undone interventions count too, because they may be redone.
+    // Also check undone interventions, because they may be redone.
     return (
       message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
       needsFullEngine(message.checkpoint.run)

@@ -19,8 +19,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Simulates the other runs that these metrics refer to, yielding between steps, and drops any cached run that
-   * they do not need.
+   * Simulates the other strategies' or modes' runs that these metrics compare with, yielding between steps. Drops
+   * cached runs that are no longer needed.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

@@ -11,7 +11,9 @@ import type {
 import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** Returns how long `known`, the client's last seen value, has missed an acknowledged write. Null if it is current. */
+/**
+ * Returns for how long `known`, the client's last seen value, has lacked an acknowledged write. Null if it is current.
+ */
 export function outOfDate(
   simulation: Simulation,
   focus: Pick<Focus, 'service' | 'key' | 'merges'>,
@@ -25,7 +27,7 @@ export function outOfDate(
 }
 
 /**
- * For merged values, which have no ancestry: returns when the first acknowledged update missing from `known`
+ * For CRDT values, which have no version ancestry: returns when the first acknowledged update missing from `known`
  * finished, or null.
  */
 function notMergedSince(
@@ -44,7 +46,7 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if its latest value adds nothing, e.g. an item was added and then removed.
+    // Ignore a replica's updates if their net result is already in `known`, e.g. an item was added and then removed.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
@@ -80,7 +82,7 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * Returns the operations that a version derives from. A blind write counts as deriving from all that finished
+ * Returns the operations that a version derives from. A blind write (no prior read) derives from all that finished
  * before it began.
  */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {

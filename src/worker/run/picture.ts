@@ -170,7 +170,8 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role: facts?.role ?? 'member',
-      // Report only a leader's term: a candidate's would re-render the value labels on every election.
+      // Report 0 for non-leaders: a candidate's term keeps rising, which would re-render the map's labels on every
+      // election.
       term: facts?.role === 'leader' ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

@@ -15,7 +15,7 @@ import { RunHost, STRIDE } from './run-host.ts';
 import type { HostPorts } from './run-host.ts';
 import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
 
-/** How far beyond the latest time shown to search for the next event. */
+/** How far beyond the furthest time played to search for the next event. */
 const SEARCHED: Micros = 60_000_000;
 /** Simulated time between checks while searching for the next event. */
 const LOOK_EVERY: Micros = 250_000;
@@ -152,8 +152,8 @@ export class QueryRunner {
   }
 
   /**
-   * Returns the time from which the replicas already hold the values that they hold in `scout`, a simulation run
-   * further ahead.
+   * Returns the time, from `from` on, at which the replicas first reach their final values, as found by the look-ahead
+   * simulation `scout`.
    */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);

@@ -1,4 +1,7 @@
-/** Finds the replicas that must refuse requests because the live replicas on their side form no quorum, or by policy. */
+/**
+ * Finds the replicas that must refuse requests, either for lack of a quorum on their partition side or because of a
+ * policy.
+ */
 import type { Scenario, Simulation } from '../../engine/index.ts';
 import { ruleOf } from '../../engine/internal.ts';
 import { hasVoterMajority, enabledBugs, withLocalReads } from '../shared/groups.ts';
@@ -20,7 +23,7 @@ export function refusingIn(
   const refusing: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service: own } of simulation.replicas)
     if (own === index && ruleOf(state)?.refuse) refusing[scenario.hosts[host]!.id] = 'all';
-  // A protocol with an injected bug may well answer without a quorum.
+  // Predict no refusals if a bug is injected, since the protocol may then reply without a quorum.
   if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0)
     return Object.keys(refusing).length > 0 ? { refusing } : {};
   for (const { hosts } of groups) {

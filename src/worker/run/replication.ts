@@ -3,10 +3,13 @@ import { branchOf, lagOf, rivalPrimaries } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { ReplicationRole, RunSummary } from '../shared/slice-types.ts';
 
-/** The map shows a lag in tenths of a second. */
+/** Replication lag is reported in steps of 0.1 s, the precision shown on the map. */
 const LAG_STEP = 100_000;
 
-/** Each host's role and lag, if the service on screen has a leader and learners, or has been taken over. */
+/**
+ * Each host's role and replication lag, if the displayed service has a leader and non-voting replicas, or had a forced
+ * failover.
+ */
 export function replicationOf(
   simulation: Simulation,
   { service, key, settings }: Focus,

@@ -48,15 +48,15 @@ export interface HostPorts {
 
 /** Step size of the look-ahead simulation: shorter than any network hop, so that no message is missed. */
 export const STRIDE: Micros = 5_000;
-/** This much simulated time ahead of the playhead is computed at full priority, in case playback speeds up. */
+/** Simulated time ahead of the playhead that is computed at full priority, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
 /** Fraction of the time budget for simulating beyond SOON, since frames and compared runs need the CPU more. */
 const BACKGROUND_SHARE = 0.25;
-/** Within this distance, simulating forward is faster than cloning a keyframe. */
+/** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
 /**
- * `shown` is re-cloned from a keyframe to share history with `scout`, but only after this many new operations;
- * fewer would save too little memory.
+ * After this many new operations, re-clone the displayed simulation from a keyframe, so that it shares the history's
+ * memory instead of duplicating it.
  */
 const WORTH_SHARING = 5000;
 
@@ -66,11 +66,11 @@ export class RunHost {
   branches: readonly Branch[];
   private undone: RunCheckpoint['undone'];
   private frontier: Micros;
-  /** The time from which the current branch has been shown. */
+  /** The playhead time at which the current branch was first shown. */
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /** Operation count of the keyframe that `shown` was last cloned from. */
+  /** Operation count of the keyframe that the displayed simulation (`shown`) was last cloned from. */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
@@ -139,7 +139,7 @@ export class RunHost {
   /** Simulates ahead for about `budgetMs` at most. Returns false if the rest can wait for the next frame. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Always simulate up to the latest time ever shown, wherever the playhead is.
+    // Always simulate at least up to the furthest time played, wherever the playhead is.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -252,7 +252,7 @@ export class RunHost {
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
-    // Save the current run as a branch only if playback continued after the undo.
+    // If the user played on after the undo, redo would discard that stretch, so save it as a branch.
     if (this.frontier > this.begunAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
     const earlier = this.run.interventions.filter(({ at }) => at <= same);
@@ -289,8 +289,8 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // A different listener on the page takes over, and it has received and requested nothing yet, so reset that
-    // state.
+    // The page's new listener for this run has received nothing yet, so forget what the previous one was sent and had
+    // asked for.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -317,8 +317,8 @@ export class RunHost {
   }
 
   /**
-   * Switches to interventions that differ only after `same`, discarding what was simulated beyond it. Catching up
-   * to `time` happens later, in the usual time slices.
+   * Switches to a list of interventions that is identical up to time `same`, discarding what was simulated after that.
+   * Catching up to `time` happens later, in time slices.
    */
   private replayed(
     interventions: Run['interventions'],
@@ -335,7 +335,10 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /** Advances `scout` one step towards `target`. `beforeMs` is the wall time before; returns the wall time after. */
+  /**
+   * Advances the look-ahead simulation one step towards `target`. Takes the wall time before and returns the wall time
+   * after.
+   */
   private stride(target: Micros, beforeMs: number): number {
     const { keyframes, scout } = this;
     const { wallMs } = this.ports;
@@ -343,8 +346,7 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // When `scout` reaches the time that the page is waiting for, clone it rather than resimulating from a
-    // keyframe.
+    // When the look-ahead simulation reaches the requested time, clone it rather than resimulating from a keyframe.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -370,7 +372,7 @@ export class RunHost {
     return { refusal, checkpoint: this.checkpoint };
   }
 
-  /** Saves the current run as a branch if it was shown beyond `now` or has later interventions. */
+  /** Saves the current run as a branch if it was played beyond `now` or has later interventions. */
   private fork(now: Micros, leftAt = now): void {
     const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
     if (ends) this.leaveBranch(leftAt);
@@ -380,12 +382,12 @@ export class RunHost {
     this.branches = saveBranch(this.checkpoint, leftAt);
   }
 
-  /** Brings `shown` to `time`, from its current time or from a keyframe, whichever is nearer. */
+  /** Brings the displayed simulation to `time`, from its current time or from a keyframe, whichever is nearer. */
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // `shown` builds its own copy of the history as it runs. Re-clone it from a keyframe periodically, so that it
-    // shares memory with `scout`.
+    // The displayed simulation builds its own copy of the history. Re-clone it from a keyframe periodically, so that it
+    // shares memory with the look-ahead simulation.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -10,10 +10,13 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** Operations for each millisecond between two summaries. */
+/** For a long history, the interval between run summaries is 1 ms per this many operations. */
 const OPERATIONS_PER_MS = 60;
 
-/** A summary of part of a run is counted from the whole history, so a long one is taken less often. */
+/**
+ * Milliseconds between run summaries. A summary restricted to some keys must rescan the whole history, so the interval
+ * then grows with the history.
+ */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
   return wanted > SLICE_EVERY_MS && measuredPart(scenario) ? wanted : SLICE_EVERY_MS;
@@ -44,8 +47,8 @@ export class SliceThrottle {
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;
-    // Skip an unchanged summary only while the playhead is moving, so that a paused frame's numbers are exact. A
-    // skipped frame is not marked `settled`, so the page asks again.
+    // During playback, skip a summary whose content is unchanged. When paused, always send it, so that its time and
+    // counts are exact.
     if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
     this.key = nextKey;

@@ -80,7 +80,7 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
 }
 
 /**
- * Returns what a read at each replica would show. Ages are rounded to seconds, so that the summary does not change
+ * Returns what a read at each replica would return. Ages are rounded to seconds, so that the summary does not change
  * with every heartbeat.
  */
 function looksOf(
@@ -153,7 +153,7 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
   return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
 }
 
-/** Bounds the size of a summary under a policy that oscillates. */
+/** Maximum policy changes in a run summary, to bound its size if a policy oscillates. */
 const POLICY_CHANGES = 2000;
 
 /** Fields that change with every message. Excluded from `sliceKey`, or every summary would count as changed. */
@@ -172,8 +172,7 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // Comparing list lengths is enough: an operation that finishes in place also changes `meters`, which is part of
-  // the key.
+  // The lists' lengths are enough to detect a change: when a listed operation finishes, `meters` in `rest` changes too.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

@@ -37,14 +37,12 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
   return newest ?? null;
 }
 
-/**
- * Returns the key's surviving acknowledged versions: the newest on each replica, and the newest overall. Versions
- * overwritten everywhere are excluded, since nothing can be stale relative to them.
- */
+/** Returns the acknowledged versions against which staleness is judged: each replica's newest, and the newest overall. */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
   const newest = newestAcknowledged(simulation, key);
-  // In a chain of blocks, the replica that acknowledged a write has it until it is rolled back.
+  // Include the newest acknowledged write, except on a blockchain, where it may have been rolled back. If it was not,
+  // the loop below finds it.
   if (newest && !agreesOnBlocks(simulation.mode(newest.service))) living.add(newest.id);
   for (const { slot } of simulation.replicas) {
     let made = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
@@ -54,7 +52,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** Returns the versions in `living` that `version` does not descend from. In a partition, both sides may miss some. */
+/** Returns the versions in `living` that are not ancestors of `version`. During a partition, both sides may lack some. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,
@@ -75,8 +73,8 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // For an unanswered update, the history does not say which version it saw. Assume that it saw everything
-    // acknowledged before it began, rather than guess that it is stale.
+    // For an unanswered update, the history does not record which version it read. Assume that it read everything
+    // acknowledged before it began, rather than treat it as stale.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

@@ -12,8 +12,8 @@ import type { Branch } from './slice-types.ts';
 const MAX_BRANCHES = 64;
 
 /**
- * Returns the branches with the current run saved as a branch that the user left at `leftAt`; an existing such
- * branch is updated. The branch counts as viewed at least up to its last intervention.
+ * Returns `branches` with the current run added as a branch that the user left at `leftAt`, or updated if it is already
+ * there.
  */
 export function saveBranch(
   { branches, run, frontier }: RunCheckpoint,
@@ -31,8 +31,8 @@ export function saveBranch(
 }
 
 /**
- * Returns the branch that the checkpoint's newest interventions forked from: left at their time, and identical before
- * it. Undefined if they caused no fork.
+ * Returns the branch that was saved when the interventions `newest` forked the run, or undefined if they caused no
+ * fork.
  */
 export function endedBy(
   newest: readonly Intervention[],

@@ -39,8 +39,8 @@ export interface Focus {
   /** The money invariant to check: that none is created, or that the ledger agrees with the replies. */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
   /**
-   * True if other services approve payments first and this one reconciles them later: a ledger, a clearing centre
-   * or an account reached through terminals.
+   * True if other services approve payments first and this one reconciles them later: a ledger, a clearing centre or an
+   * account reached through card terminals.
    */
   readonly hasFrontServices: boolean;
 }
@@ -157,18 +157,18 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     const seen = new Map<StoredValueKind, Focus>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
-      // Terminals and order books are shown with the service that holds their accounts, not separately.
+      // Card terminals and order books are shown with the service that stores their accounts, not separately.
       const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
     return [...seen.values()];
   });
 
-/** True if a request goes to the service being viewed, directly or through a terminal or order book. */
+/** True if a request goes to the service being viewed, directly or through a card terminal or order book. */
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
-/** The other services that hold a part of the value in view under the same key, and that clients ask for it. */
+/** The other services that store a shard of the displayed value, under the same key. */
 export function shardsOf(scenario: Scenario): ServiceSettings[] {
   const focus = focusOf(scenario);
   return Object.entries(scenario.services).flatMap(([id, settings]) => {
@@ -183,8 +183,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * Returns the key that an interactive client uses: its own if that holds the kind of value being viewed, else the
- * viewed key. Null for background clients and clients of other services.
+ * Returns the key that a user-controlled client acts on: its own if that holds the displayed kind of data, else the
+ * displayed key. Null for other clients.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
@@ -201,7 +201,7 @@ export function isAbout(focus: Focus) {
 }
 
 export function partOf({ service, settings, kept: valueKind, hasFrontServices }: Focus) {
-  // Cached, because it is asked for every operation of a history.
+  // Cached per key, because this is called for every operation in a history.
   const known = new Map<Key, boolean>();
   const has = (key: Key): boolean => {
     if (!known.has(key)) known.set(key, valueKindOfKey(settings, key) === valueKind);
@@ -210,7 +210,7 @@ export function partOf({ service, settings, kept: valueKind, hasFrontServices }:
   return { service, hasFrontServices, has };
 }
 
-/** Returns the filter for the keys that the page measures, or undefined for all keys. */
+/** Returns a filter for the keys that the dashboard's metrics cover, or undefined if they cover all keys. */
 export function measuredPart(scenario: Scenario): ReturnType<typeof partOf> | undefined {
   const focus = focusOf(scenario);
   const isPart = focus.merges || focus.hasFrontServices || focusOptions(scenario).length > 1;

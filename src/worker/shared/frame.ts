@@ -7,7 +7,7 @@ import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engi
 
 export type Weight = 'hero' | 'related' | 'background';
 
-/** The kinds of message that the map can name. */
+/** The message kinds that the map can label with their protocol name. */
 const KINDS = [
   'other',
   'request',

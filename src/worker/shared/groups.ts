@@ -61,7 +61,10 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** Returns the focused service's hosts that may store replicas: all, or with outside coordinators only those without clients. */
+/**
+ * Returns the displayed service's hosts that may store replicas: all of them or, if coordinators are separate from
+ * storage, only those without clients.
+ */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -94,7 +97,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Counts the voters among `hosts`. With two voter groups (joint consensus), returns the one further from a
+ * Counts the voters among `hosts`. With two voter groups (joint consensus), counts for the group that is further from a
  * majority.
  */
 export function votesOf(
@@ -112,8 +115,8 @@ export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly st
 }
 
 /**
- * Summarizes what one side of a partition can do, from which of its hosts can read and write. `isAlone` is true if
- * only one side can accept payments.
+ * Summarizes what one partition side can do, given each of its hosts' abilities. `isAlone` is true if no other side can
+ * accept payments.
  */
 function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
@@ -130,14 +133,14 @@ interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /**
-   * Returns whether each of these hosts can read and write, or null if that depends on a majority of voters, as in
-   * Raft.
-   */
+  /** Returns whether each of these hosts can read and write, or null if that depends on a voter majority, as in Raft. */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** What each of these running hosts can do under Raft with local reads, which need no majority. Otherwise null. */
+/**
+ * Whether each running host can read and write under Raft with local reads, which need no majority. Null if reads are
+ * not local.
+ */
 export function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
@@ -152,7 +155,10 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** The side's abilities, less those of replicas that refuse because their data is past the staleness bound. */
+/**
+ * Whether each host on a partition side can read and write, given that a replica refuses reads once its data exceeds
+ * the staleness bound.
+ */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -177,8 +183,8 @@ function withinStalenessBound(
 }
 
 /**
- * Returns a simulation's partition sides under these cuts, and what each can do for the focused key. With
- * `ignoresStaleness`, what each could do before a staleness bound passed.
+ * Returns a simulation's partition sides under these cuts, and what each can do for the displayed key.
+ * `ignoresStaleness` disregards refusals due to a staleness bound.
  */
 export function groupsIn(
   simulation: Simulation,
@@ -206,16 +212,15 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // On a tie, the side with the scenario's first hosts counts as smaller, so that South Mumbai keeps its striped
-  // fill when the other side splits further.
+  // Reverse first, so that on a tie the first side (such as South Mumbai) ranks as smaller and keeps its fill pattern
+  // when the other side splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
 /**
- * Returns the sides of the partition under these cuts, smallest first; one entry if there is none. Without `known`
- * (facts from a running simulation), every host counts as a replica, the voters are the initial ones, and only
- * log-based modes say what each side can do.
+ * Returns the partition sides that these cut links create, smallest first (one side if none). `known` supplies live
+ * facts; without it, the scenario's initial settings apply.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -225,7 +230,8 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // With a running simulation, `powersFor` returning null means that voters decide, whatever the mode.
+  // Whether a voter majority may decide what a side can do. With a running simulation (`known`), `powersFor` overrides
+  // this where it applies.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,

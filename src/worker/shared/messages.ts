@@ -50,8 +50,8 @@ export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
   /**
-   * Starts hosting a run, replacing any with this id. Ends run `from`, if given, and reuses its simulation and
-   * delta state where they match.
+   * Starts hosting a run, replacing any with this id. If `from` is given, ends that run and reuses its simulation and
+   * delta state where possible.
    */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
@@ -78,8 +78,8 @@ type RunRequest =
       readonly time: Micros;
     }
   /**
-   * Replaces the run's interventions with another run's, without validation: in a different mode, some may have no
-   * effect.
+   * Replaces the run's interventions with another run's. They are not validated, since in a different mode some may
+   * have no effect.
    */
   | {
       readonly type: 'adopt';
@@ -125,7 +125,7 @@ export type RunQuery =
 export interface TimelineCounts {
   /** The times at the column boundaries: one more than there are counts. */
   readonly edges: readonly Micros[];
-  /** Counts cover only up to this time: later events have not been shown or simulated yet. */
+  /** The counts are complete only up to this time; later events have not been played or simulated yet. */
   readonly known: Micros;
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
@@ -140,8 +140,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where presenter view stops if there is no further event to step to: the run's start, or the time after which
-   * no replica's value changes by itself. Otherwise null.
+   * If there is no further event, the time at which presenter view stops: the run's start, or the time after which no
+   * replica's value changes on its own. Otherwise null.
    */
   readonly end: Micros | null;
 }
@@ -196,7 +196,7 @@ export interface InterventionResult {
 
 export type RunFailure = 'broke' | 'notFetched';
 
-/** What it would cost another worker to simulate the run as far as this one has. */
+/** The estimated cost for another worker to simulate the run up to the same time. */
 export interface Cost {
   /** Estimated wall time in milliseconds. */
   readonly ms: number;
@@ -216,7 +216,7 @@ type RunReply =
       readonly feed: FeedDelta | null;
       readonly cost: Cost;
     })
-  /** Reports how far the run is simulated, when the sought frame is not ready yet. */
+  /** Progress of a seek whose frame is not ready yet: how far the run has been simulated. */
   | {
       readonly type: 'reached';
       readonly time: Micros;

@@ -38,7 +38,7 @@ export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agre
   readonly writeLatency: Measures['latency']['write'];
   /** Live replicas that lack the newest version of some key. */
   readonly replicasBehind: number;
-  /** For a CRDT stock that was oversold, the amounts sold and available. Otherwise null. */
+  /** If a stock counter (a CRDT) was oversold, the amounts sold and available. Otherwise null. */
   readonly oversold: StockSales | null;
   /** True if merging has taken a CRDT value below zero on some replica. */
   readonly wentBelowZero: boolean;

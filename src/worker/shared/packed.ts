@@ -1,6 +1,6 @@
 /**
- * Packs operation records into a Float64Array. Structured cloning of a busy minute's records is several times
- * slower, and duplicates every string on the page. Shared parts are sent once, as templates.
+ * Packs operation records into a Float64Array. Structured cloning is several times slower for a busy minute's records,
+ * and duplicates every string on the page. Parts that records share are sent once, as templates.
  */
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
@@ -12,10 +12,7 @@ type Item = readonly [number, OperationRecord];
 export interface Packed {
   /** Number of templates sent in earlier batches. */
   readonly known: number;
-  /**
-   * New templates (parts shared by many records), which the receiver retains and records refer to by index. A
-   * reply's template has its numbers zeroed.
-   */
+  /** Parts that many records share, new in this batch. The receiver keeps them, and records refer to them by index. */
   readonly templates: readonly Part[];
   /** Parts used by only one record, referenced as -1, -2, ... */
   readonly singles: readonly Part[];
@@ -62,7 +59,7 @@ export class Packer {
     for (const [position, record] of items) {
       const { reply } = record;
       const plain = reply && isPlain(reply) ? reply : undefined;
-      // The order must match `unpack`.
+      // The order of these fields must match `unpack`.
       numbers[end++] = position;
       numbers[end++] = plain ? shared(templateOf(plain)) : reply ? single(reply) : ABSENT;
       numbers[end++] = plain?.seen?.id ?? ABSENT;

@@ -52,7 +52,7 @@ export function applyListDelta<T>(
   return now;
 }
 
-/** The lists that both sides retain from the last run summary. */
+/** The lists that both the worker and the page retain from the last run summary. */
 type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds'>;
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
@@ -103,7 +103,7 @@ function shareStrings(item: object, known: Map<string, string>): void {
   }
 }
 
-/** The page's side of the delta encoding. A new sender sends everything, so no data from another run survives. */
+/** The page's side of the delta encoding: rebuilds each run summary from the previous one and a delta. */
 export class SliceReceiver {
   private lists = EMPTY;
   private readonly unpacker = new Unpacker();

@@ -24,21 +24,21 @@ import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/intern
 import type { ShownPeriod } from './metrics.ts';
 import type { StockSales } from './sold.ts';
 
-/** A saved alternative run, left by intervening at an earlier time, undoing or changing the mode. */
+/** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
 export interface Branch {
   /** Assigned in order of creation, from 1. */
   readonly id: number;
   /** The name that the user gave. If null, the branch is named by how it differs. */
   readonly name: string | null;
   readonly run: Run;
-  /** The time at which the branch was left, and (`shownUntil`) how far it had been shown. */
+  /** The playhead when the user left this branch. `shownUntil` is the furthest time played in it. */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
 }
 
 /** A partition side: hosts that can reach each other. A single group means that there is no partition. */
 export interface Group {
-  /** The side's name from the scenario's named cuts (e.g. 'south'), else its sites' names. */
+  /** The side's name in the scenario's predefined partitions (e.g. 'south'), else its sites' names. */
   readonly name: string;
   /** Host ids. */
   readonly hosts: readonly string[];
@@ -47,7 +47,7 @@ export interface Group {
   /** Number of replicas on this side, out of `of` in total. */
   readonly copies: number;
   readonly of: number;
-  /** The voter groups known to this side, as host ids. A decision needs a majority of each. */
+  /** The voter groups known to this side, as host ids. A commit needs a majority of each group. */
   readonly deciders: readonly (readonly string[])[];
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
@@ -73,7 +73,7 @@ export interface Phone {
   readonly session: SessionStatus;
 }
 
-/** Measurements for the metrics panels, beyond the run summary's own fields. See engine/measure. */
+/** Measurements for the metrics panels that are not already fields of the run summary. See engine/measure. */
 export type Meters = Omit<
   Measures,
   | 'verdict'
@@ -116,33 +116,43 @@ export interface RunSummary extends Holdings {
   readonly epoch: Measures['epoch'];
   readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
-  /** For a CRDT stock, the amounts sold and available. Otherwise null. */
+  /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
   readonly sold: StockSales | null;
   /** Maps each cut link's id to the cut's position in per mille. */
   readonly cuts: Readonly<Record<string, number>>;
   /** The time of the latest cut, or null if no link is cut. */
   readonly cutSince: Micros | null;
-  /** By replica index, the value to show on the map if it is not a plain number. Null means use the frame's numbers. */
+  /**
+   * By replica index, the value to show on the map if it is not a plain number. Null means use the numeric values in
+   * the animation frame.
+   */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * By replica index, what a read would return now, with its age in whole seconds, or null if nothing. Undefined
-   * if the map shows stored values.
+   * By replica index, what a read would return now and its age in whole seconds. Undefined if the map shows stored
+   * values instead.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
-  /** By host. Undefined unless the service has learners or has been taken over. */
+  /**
+   * Each host's role and replication lag. Undefined unless the service has non-voting replicas or had a forced
+   * failover.
+   */
   readonly replication?: Readonly<Record<string, ReplicationRole>>;
   /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
   /** By host, the requests that its replica must refuse for lack of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
-  /** The latest changes that policies have made. Undefined unless the service being viewed has one, on or off. */
+  /**
+   * The latest changes made by adaptive policies. Undefined unless the displayed service has a policy, enabled or not.
+   */
   readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
-  /** The waiting room, the clients that retry, and the hosts whose full queues have refused requests. */
+  /**
+   * Overload state: the waiting room, the clients that are retrying, and the hosts whose full queues rejected requests.
+   */
   readonly congestion?: Omit<Simulation['congestion'], 'rejections'> & {
-    /** `isRecent`: the host refused one in the last second. */
+    /** Hosts whose full queues rejected requests. `isRecent` is true if one was rejected in the last second. */
     readonly refused: readonly {
       readonly host: string;
       readonly count: number;
@@ -156,7 +166,7 @@ export interface RunSummary extends Holdings {
   readonly faults: Faults;
   /** Present only if the service being viewed runs multi-step transactions (`Flow`), or is called by them. */
   readonly flows?: FlowsSeen;
-  /** Present only if the service being viewed agrees on blocks, and a replica of it is up. */
+  /** The recent blocks. Present only if the displayed service is a blockchain with a running replica. */
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
   readonly meters: Meters;
@@ -169,7 +179,10 @@ export interface RunSummary extends Holdings {
   } | null;
 }
 
-/** `primaries` is above 1 in a split brain. `lag` is null while the follower's log has no running primary. */
+/**
+ * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null while no running primary shares the
+ * follower's log.
+ */
 export type ReplicationRole =
   | { readonly role: 'down' }
   | { readonly role: 'primary'; readonly primaries: number }
@@ -213,13 +226,13 @@ export interface ServiceSign {
 }
 
 export interface Holdings {
-  /** By host. */
+  /** Value labels for transaction coordinators and other services' hosts, keyed by host id. */
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;
   /**
-   * By host, the amount by which its value lags the acknowledged writes. Omitted if it lacks only writes from the
-   * last second.
+   * By host, the total amount of the acknowledged writes that it lacks. Hosts that lack only the last second's writes
+   * are omitted.
    */
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
@@ -230,15 +243,15 @@ export interface TreeBlock {
   readonly id: number;
   readonly parent: number;
   readonly height: number;
-  /** The host that mined or proposed it. */
+  /** The host that mined or proposed this block. */
   readonly by: string;
-  /** The number of writes in it, and the interactive clients among their senders. */
+  /** The number of writes in this block. `phones` lists the interactive clients that sent any of them. */
   readonly writes: number;
   readonly phones: readonly string[];
 }
 
 export interface BlockTree {
-  /** By id: the recent blocks that any running replica knows. */
+  /** The recent blocks known to any running replica, keyed by block id. */
   readonly blocks: Readonly<Record<number, TreeBlock>>;
   readonly replicas: readonly (Omit<ReplicaBlocks, 'chain' | 'others'> & {
     readonly host: string;

@@ -69,7 +69,7 @@ function operationsOf({ askedBy }: Known, filter: DiagramFilter): OperationRecor
 
 function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until: Micros): Busy[] {
   const ways = drawn.map(({ flight: { sentAt, dueAt }, endedAt }): Busy => {
-    // Time spent queued at a paused replica does not count as busy.
+    // Time that a message spends queued at a paused replica counts as idle on the diagram's time axis.
     return [sentAt, Math.min(endedAt, Math.max(sentAt, dueAt), until)];
   });
   const known = moments.filter((at) => at >= 0 && at <= until);
@@ -125,10 +125,16 @@ interface End {
 }
 
 interface Ends {
-  /** The events at which the selection's causal past ends and its causal future begins. Null if there is none (yet). */
+  /**
+   * The first and last event of the selected diagram item, from which its causal past and future are traced. Null if
+   * there is none yet.
+   */
   readonly first: End | null;
   readonly last: End | null;
-  /** Ids of the messages that belong to the selection: an operation's own, or a message and its chain of causes. */
+  /**
+   * Ids of the messages in the selection: the selected operation's messages, or the selected message and its chain of
+   * causes.
+   */
   readonly own: ReadonlySet<number>;
 }
 

@@ -27,7 +27,7 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   const arrived = hops
     .filter(({ taken }) => taken !== null && taken.place <= spot.place)
     .toSorted((a, b) => b.taken!.place - a.taken!.place);
-  // Process the latest deliveries first, so that everything a hop can lead to is already in the cone.
+  // Process the latest deliveries first, so that every event that a message can lead to is already in the causal past.
   for (const hop of arrived) {
     if (!inPast(cone, hop)) continue;
     const known = cone.get(hop.from);

@@ -1,7 +1,6 @@
 /**
- * Replays the current run and logs its recent messages for the space-time diagram. It never simulates past the
- * requested time, so an intervention there invalidates nothing. It has no messaging or clock of its own, so it
- * also runs in Node.
+ * Replays the current run up to the requested time, logging its recent messages for the space-time diagram. Uses no
+ * Worker API, so it also runs in Node.
  */
 import { isSameExceptInterventions, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/index.ts';
@@ -29,10 +28,10 @@ export class DiagramBuilder {
   private run: Run;
   private simulation: Simulation;
   private keyframes: Keyframes;
-  /** True if the log overflowed, and so starts later than it otherwise would. */
+  /** True if the message log overflowed, so that its oldest messages were dropped early. */
   private crowded = false;
 
-  /** Throws what `createSimulation` throws for a run that cannot be simulated. */
+  /** Throws the error from `createSimulation` if the run cannot be simulated. */
   constructor(run: Run, ports: DiagramBuilderPorts) {
     this.ports = ports;
     this.run = run;
@@ -87,7 +86,7 @@ export class DiagramBuilder {
 
   private makeRoom(): void {
     const { log, simulation } = this;
-    // Trim only after 25% overshoot, so that most steps need no trimming.
+    // Trim the log only once it is 25% over its limit, so that most steps need no trimming.
     if (simulation.now - log.since > 1.25 * REACH) log.forget(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
       this.crowded = true;

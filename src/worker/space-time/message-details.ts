@@ -12,7 +12,7 @@ type NamedTimer = Exclude<
   RaftTimer | DynamoTimer | PolicyTimer | NakamotoTimer | TendermintTimer,
   `${'operation' | 'paxos'}/${string}`
 >;
-/** The timers that a replica always has. Any other timer belongs to a single operation. */
+/** The timers that every replica has permanently. Any other timer belongs to a single operation. */
 const TIMERS: Readonly<Record<NamedTimer, true>> = {
   election: true,
   heartbeat: true,

@@ -41,7 +41,7 @@ export interface DiagramFilter {
   readonly span: Micros;
   /** The service and key being viewed. Undefined if the run offers no choice of them. */
   readonly shown?: NonNullable<Scenario['shown']>;
-  /** Clients that have their own row. */
+  /** Indices of the clients that get their own row in the diagram. */
   readonly people: readonly number[];
   readonly kinds: readonly MessageClass[];
   /** Shows only messages to or from this endpoint: a replica's index, or -(c + 1) for client c. Null shows all. */
@@ -90,7 +90,10 @@ export interface DiagramNote extends NoteName {
   readonly lit: Lit;
 }
 
-/** Where the selection's causal past ends and its causal future begins on one row. Null if it has none there. */
+/**
+ * Where the selected item's causal past ends and its causal future begins on one row. Each is null if it does not reach
+ * that row.
+ */
 export interface CausalRange {
   readonly line: number;
   readonly past: Micros | null;

@@ -16,7 +16,10 @@ export const AGAIN_WITHIN: Micros = 3_000_000;
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/** Whether a message is drawn, or why not. `not-asked` means outside the filter and not counted as omitted. */
+/**
+ * Whether a message is drawn, or why not. `not-asked` means that it is outside the filter and is not counted as
+ * omitted.
+ */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -67,8 +70,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message and returns true if it is a repeat. Messages of operation `own` are tracked separately; 0
-   * means none.
+   * Records a message and returns true if it repeats the previous similar one. If `own` is not 0, compares only within
+   * that operation.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -99,6 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // For a displayed client's operation, only a resend after a drop is a repeat. A client's retry is not.
+  // For a client shown in the diagram (`own`), hide only retransmissions of dropped messages as repeats, never the
+  // client's retries.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

@@ -16,12 +16,12 @@ export interface DiagramStretch {
 
 export type Busy = readonly [from: Micros, to: Micros];
 
-/** Maximum width of an idle period, as a fraction of the diagram. */
+/** Maximum drawn width of an idle period, as a fraction of the diagram's time axis. */
 const QUIET = 1 / 12;
 
 /**
- * Returns the latest intervals before `until`, in time order, whose drawn widths add up to `span`. They may fall
- * short, because nothing before `since` is known and idle time is shown only after an event.
+ * Returns the busy and (collapsed) idle intervals that fill a diagram of width `span` ending at `until`, in time order.
+ * None starts before `since`.
  */
 export function stretchesOf(
   busy: readonly Busy[],
@@ -32,7 +32,7 @@ export function stretchesOf(
   const quiet = Math.floor(span * QUIET);
   const stretches: DiagramStretch[] = [];
   let room = span;
-  /** Adds an interval before the existing ones, or as much of it as fits. */
+  /** Prepends an interval to the result, trimming its start if the diagram has too little room. */
   const add = (from: Micros, to: Micros, width: Micros): void => {
     if (to <= from || room <= 0) return;
     // Divide last: `room / width` is inexact, and rounding it could lose a whole microsecond.
@@ -48,7 +48,7 @@ export function stretchesOf(
     edge = from;
     if (room <= 0) break;
   }
-  // If the log reaches back to time 0, the initial idle period is known too.
+  // If the log reaches back to time 0, also draw the idle period before the first event.
   if (since === 0) add(0, edge, Math.min(quiet, edge));
   return stretches.toReversed();
 }

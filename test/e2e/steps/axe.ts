@@ -47,7 +47,7 @@ export async function axeViolations(page: Page): Promise<string[]> {
     }, runOnly);
     for (const { id, impact, nodes } of violations) {
       for (const { target, html } of nodes) {
-        // axe takes a link to a run for a skip link when it is scrolled out of view.
+        // Ignore a false positive: axe mistakes an off-screen `#1.…` share link for a skip link.
         if (id === 'skip-link' && html.includes('href="#1.')) continue;
         found.push(`${colorScheme} ${impact} ${id}: ${target.join(' ')} ${html.slice(0, 160)}`);
       }

@@ -153,10 +153,7 @@ async function isolate(user: UserDriver): Promise<void> {
   }
 }
 
-/**
- * Drags a storm, which makes links lossy, onto the map. `lasts` matches the label of a duration option in the
- * panel.
- */
+/** Drags a storm (an area of packet loss) onto the map. `lasts` matches the label of a duration option in the panel. */
 const storm =
   (lasts: RegExp) =>
   async (user: UserDriver): Promise<void> => {
@@ -197,8 +194,8 @@ async function moveClient(user: UserDriver): Promise<void> {
 }
 
 /**
- * Moves the client to Vashi again. By keyboard this uses the panel, because the menu on the client's pin does not
- * offer its current site.
+ * Repeats the move of a client to the Vashi site, where it already is. Its keyboard menu on the map omits that site, so
+ * the fault panel is used instead.
  */
 async function repeatMove(user: UserDriver): Promise<void> {
   if (user.way !== 'keyboard') return moveClient(user);

@@ -33,7 +33,7 @@ function findDefects(): string[] {
 
   const isShown = (one: Element): boolean => {
     if (!one.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return false;
-    // Skip elements that are visually hidden for screen readers.
+    // Skip visually hidden elements, which exist only for screen readers.
     for (let at: Element | null = one; at; at = parentOf(at)) {
       if (styleOf(at).clipPath.startsWith('inset(50%')) return false;
     }
@@ -81,8 +81,7 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // The shared-link banner and the bottom bar under it may cover content if the page can be scrolled to reveal
-    // it.
+    // A shared run's intro bar may cover content, provided that the page can be scrolled to reveal that content.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -274,7 +273,7 @@ function findDefects(): string[] {
     }
   };
 
-  /** Finds selects too narrow for their selected option, which the browser clips internally. */
+  /** Finds `<select>` elements too narrow for their selected option, which the browser clips. */
   const checkFields = (): void => {
     const brush = document.createElement('canvas').getContext('2d')!;
     for (const field of scope.querySelectorAll('select')) {
@@ -328,7 +327,7 @@ function findDefects(): string[] {
   };
   const checkControls = (): void => {
     const all = [...document.querySelectorAll(CONTROLS)].filter(
-      // Skip cables on the map: any point along the path is a target, so the bounding box is meaningless.
+      // Skip network links on the map: any point on the path is a target, so the bounding box is meaningless.
       (one) => isShown(one.closest('label') ?? one) && !one.closest('.map-cable, [inert]'),
     );
     const dialog = document.querySelector('dialog:modal');

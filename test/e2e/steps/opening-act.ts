@@ -93,7 +93,7 @@ async function expectSideLabel(
   const { words } = visit;
   const chip = on.chip(visit, group);
   await expect(chip).toContainText(groupName(words, group));
-  // On small screens the label is shortened to "n/5".
+  // On small screens the replica count in the side's label is shortened to "n/5".
   const expectShown = chip.filter({ hasText: words.map.ofCopies({ copies, of: 5 }) });
   await expect(expectShown.or(chip.filter({ hasText: `${copies}/5` }))).toBeVisible();
   if (statement === null) {
@@ -194,7 +194,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     );
     await actions.saw?.('refused-paid');
     await expectBalance(context, 'ravi', 200);
-    // The south is cut off, so Asha, who is there, cannot have seen Ravi's payment.
+    // Client Asha is on the partitioned southern side, so she cannot have seen client Ravi's payment.
     await expectBalance(context, 'asha', 500);
     await expect(on.phone(visit, 'asha')).not.toContainText(rupees(200));
     await signsShow(context, NORTH, (host) => ({ rupees: 200, leads: host === LEADER }));
@@ -244,7 +244,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     await reach(context, (timeout) =>
       expect(on.button(visit, words.buttons.repairCables)).toBeVisible({ timeout }),
     );
-    // Each side is missing the other's payment.
+    // Each side of the partition is missing the payment made on the other side.
     await signsShow(context, SOUTH, () => ({ rupees: 100, stale: true }));
     await signsShow(context, NORTH, () => ({ rupees: 200, stale: true }));
     await actions.saw?.('repair');
@@ -260,7 +260,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
     await expect(on.chip(visit, 'south')).toHaveCount(0);
-    // Asha's card still shows the balance from her last reply.
+    // Client Asha's displayed balance is still the one from the last reply she received.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
     await actions.saw?.('settled');

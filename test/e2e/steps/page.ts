@@ -34,11 +34,11 @@ export interface Visit {
 }
 
 export async function visit(page: Page, language: Language = 'en', address = '/'): Promise<Visit> {
-  // Do not wait for the script, so that tests can see the static first frame.
+  // Do not wait for the script, so that tests can see the pre-rendered HTML.
   await page.goto(address, { waitUntil: 'commit' });
   if (language !== 'en') {
     const name = LANGUAGE_CHOICES.find(({ id }) => id === language)?.name ?? '';
-    // Retry: the static first frame has radios, which become buttons only when the script loads.
+    // Retry: the pre-rendered HTML has radio inputs, which become buttons only when the script loads.
     await expect(async () => {
       await button({ page }, name).first().click();
       await expect(page.locator('html')).toHaveAttribute('lang', language, { timeout: 500 });

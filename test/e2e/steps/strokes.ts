@@ -5,7 +5,7 @@ import { distance, lerpPoint } from '../../../src/render/geometry.ts';
 import type { Point } from '../../../src/render/geometry.ts';
 import { straightStroke } from '../../../src/render/straight-stroke.ts';
 
-/** How far a cutting drag extends beyond the first and last cable that it crosses, in px. */
+/** How far a link-cutting drag extends beyond the first and last link that it crosses, in px. */
 const OVERSHOOT = 26;
 const MOVES = 14;
 
@@ -17,7 +17,7 @@ interface Rendered {
 /** Selector of the map when there is only one. In a comparison, callers pass a selector for one run's map. */
 const MAP = '.map-stage';
 
-/** Reads the map's cables and nodes from the page, in viewport pixels. */
+/** Reads the positions of the map's links and nodes from the DOM, in viewport pixels. */
 export async function rendered(page: Page, map = MAP): Promise<Rendered> {
   const drawn = await page.evaluate((selector) => {
     const stage = document.querySelector(selector)!;

@@ -78,7 +78,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
   },
 );
 
-// Ensures that the test above would notice any one kind of conflict being omitted.
+// Guard against a vacuous pass of the previous test: its random runs must cover every kind of conflict.
 test('the random runs produce every kind of conflict', () => {
   expect([...kindsIn].sort()).toEqual([
     'below-zero',

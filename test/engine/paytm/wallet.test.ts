@@ -58,8 +58,8 @@ describe('a ledger with escrow rights', () => {
     },
   );
 
-  // On leaving CP each replica keeps its whole log, so the ledger may include uncommitted payments and go below
-  // zero. Check only the acknowledged payments.
+  // A switch from CP carries over uncommitted log entries too, which can overdraw the ledger. So check only the
+  // acknowledged payments.
   test(
     'acknowledges no more than the initial balance across a switch to CP and back',
     { timeout: LONG },
@@ -129,7 +129,7 @@ describe('a ledger with escrow rights', () => {
 describe('a ledger with a spending limit for partitions', () => {
   const beyond = (kind: Kind, runs: number) =>
     findFailingPlan(
-      // No mode switches: under CP, payments during a partition are bounded only by the balance.
+      // Drop the plan's mode switches, because the overdraft limit does not apply under CP.
       (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
       runs,
     );

@@ -64,7 +64,7 @@ test.each(['cp', 'tunable'] as const)(
   },
 );
 
-test('a custom protocol’s balances reach the clients shown on the page', () => {
+test('balances served by a custom protocol appear in the UI’s client state', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
   const { slice } = host.frame(ms(2000), Infinity);

@@ -1,7 +1,6 @@
 /**
- * Bank invariant: every read of all accounts must show the configured total (the first read may itself be wrong),
- * every account, and no negative balance. A wrong total is blamed on half-applied transfers, found by searching
- * for a path from the last correct read in which each transfer applied fully, partly or not at all.
+ * Bank invariant: every read of all accounts must show every account, the configured total and no negative balance. A
+ * wrong total is explained by searching for transfers that were only half applied since the last correct read.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';
@@ -22,7 +21,7 @@ interface Transfer {
   readonly amount: number;
 }
 
-/** Search steps spent explaining a wrong total before giving up without blame. */
+/** Maximum search steps for finding the transfers behind a wrong total. Beyond it, none is blamed. */
 const TRIES = 100_000;
 /**
  * Maximum number of transfers to consider as the cause of a wrong total. With more, some combination always fits

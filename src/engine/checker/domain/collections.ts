@@ -21,7 +21,7 @@ interface Element {
   /** The element's value as JSON (`of`), and the key of the set that holds it. */
   readonly of: string;
   readonly key: string | null;
-  /** Event index at which the element became known, and the operation that made it known. */
+  /** Event index at which the element was first acknowledged or read, and the operation that did so. */
   readonly known: number;
   readonly by: number;
 }

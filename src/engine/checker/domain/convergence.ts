@@ -1,9 +1,8 @@
 /**
- * Checks sets and counters that only guarantee convergence, like Maelstrom's g-set, broadcast, g-counter and
- * pn-counter. A read may be stale but must not show anything that was never added, and final reads must show
- * everything. Final reads are those marked as final or, without marks, those after which no other read began (as
- * in Jepsen's set-full). Without marks, a process whose last read is stale after the last add makes the verdict
- * unknown, since its replica may catch up later.
+ * Checks sets and counters that only guarantee convergence (Maelstrom's g-set, broadcast, g-counter and pn-counter). A
+ * read may be stale but must not show anything that was never added, and final reads must show everything. If no read
+ * is marked as final, those after which no other read began count as final (as in Jepsen's set-full). Another process's
+ * stale last read then makes the verdict unknown, since its replica may still catch up.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -18,8 +17,8 @@ export interface ConvergenceBreach {
   readonly read: number;
   readonly source: number | null;
   /**
-   * For a set, the element. For a counter, the possible value nearest to the result, or null if an unexpected
-   * result lies between possible values.
+   * For a set, the offending element. For a counter, the valid value nearest to the one read; null if the one read
+   * falls in a gap between valid values.
    */
   readonly value: unknown;
 }
@@ -32,7 +31,10 @@ export interface ConvergenceJudgement extends Judgement {
   readonly unchecked: number;
   /** Processes whose last read began after the last add and is stale. */
   readonly behind: readonly (number | string)[];
-  /** True if the last reads after the last acknowledged add disagree, which unanswered adds can cause. */
+  /**
+   * True if the processes' last reads disagree although they follow the last acknowledged add. An add with no reply can
+   * cause this.
+   */
   readonly isDiffering: boolean;
 }
 

@@ -41,7 +41,7 @@ export function judgeBookings(
 }
 
 interface Stock {
-  /** Upper bound on the amount that was ever available. */
+  /** Upper bound on the money or stock that was ever available under this key. */
   there: number;
   sold: number;
   readonly sales: { readonly at: number; readonly amount: number }[];

@@ -28,8 +28,8 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * Specification of a string with get, put and append. The null state stands for every string that is not a prefix
- * of any read's result.
+ * Sequential specification of a string with get, put and append. Strings that no read's result starts with are
+ * equivalent, so they share the state null.
  */
 export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
@@ -87,8 +87,8 @@ export function bag(init: unknown): Sequential<readonly string[]> {
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * The queue was found empty, so every remaining item must have gone to a dequeue of unknown outcome. Removes
-   * each item with one `TAKEN` marker; undefined if markers run out.
+   * Applies a dequeue that found the queue empty. Each remaining item must be matched by an earlier dequeue of unknown
+   * outcome (a `TAKEN` marker); otherwise returns undefined.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
@@ -143,8 +143,8 @@ export function sequentialCounter(init: unknown): Sequential<number> {
 }
 
 /**
- * Specification of a bank without overdrafts. The null state means that the balances are unknown. The first read
- * then sets them, so it does not count as read-only.
+ * Sequential specification of a bank without overdrafts. The state is null while the balances are unknown; the first
+ * read then sets them.
  */
 export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
@@ -172,10 +172,9 @@ interface Step {
 }
 
 /**
- * Specification of registers accessed by transactions (lists of reads and writes). A read of null has no result
- * or, with `isNilSeen`, saw an unwritten key. A scalar `init` applies to every key.
- * The state holds only the written keys that are read later. Their values are JSON, or null if that value is never
- * read.
+ * Sequential specification of registers accessed by transactions. A read of null is ignored unless `isNilSeen`, when it
+ * means an unwritten key. To keep states few, keys that are not read again are dropped, and values that are never read
+ * are stored as null.
  */
 export function multiRegister(
   init: unknown,
@@ -206,7 +205,7 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // Skip the pruning of keys below for a read-only transaction, which must return the state unchanged.
+      // A read-only transaction must return the state unchanged, so do not drop unused keys here.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -1,6 +1,6 @@
 /**
- * The set of configurations that a search has visited (Lowe 2017), looked up by hash and compared in full. A
- * configuration is redundant if it equals a known one but has used more operations of unknown outcome.
+ * Memoizes the configurations (linearized operations plus state) that the search has visited (Lowe 2017). One that
+ * differs from a known one only by using more operations of unknown outcome counts as visited.
  */
 
 /** Store size in integers beyond which nothing is added. The search stays correct but slows down. */
@@ -10,7 +10,10 @@ const HEADER = 3;
 export class Configurations {
   /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
   private buckets = new Int32Array(64);
-  /** Entry layout: next offset in the bucket, hash, length of `same`, `same`, `spent`. */
+  /**
+   * Each entry holds: the offset of the next entry in its hash bucket, its hash, the length of the `same` array, then
+   * the arrays `same` and `spent` (see `add`).
+   */
   private store = new Int32Array(1024);
   /** Entries compared so far. This dominates the cost when many operations have unknown outcomes. */
   compared = 0;
@@ -18,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Adds a configuration. Returns false if it is already known, with the same or fewer operations of unknown
-   * outcome used (`spent`).
+   * Adds a search configuration. Returns false if an equal one is already stored that used the same or fewer operations
+   * of unknown outcome (`spent`).
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

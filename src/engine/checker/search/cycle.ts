@@ -1,7 +1,7 @@
 /**
  * Explains a small non-linearizable history as an ordering cycle. Starts from real-time and reads-from edges, then
- * infers overwrite edges to a fixed point: a reader precedes the write that replaced its value, and a write that
- * precedes a reader also precedes the write that was read.
+ * applies two rules until nothing changes: a read precedes the write that replaced its value; and if another write
+ * precedes a read, it also precedes the write that was read.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { JudgedEdge } from '../judgement.ts';
@@ -73,8 +73,7 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The lengths of the matched appends do not add up to the read's length (one text may occur inside another),
-    // so the writers are ambiguous.
+    // The matched appends do not exactly make up the read's text, so it is unclear which ones it saw. Give up.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
@@ -121,8 +120,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // If the same value was written again before this read began, rule out the writes that completed before that
-      // later write.
+      // Several writes may have this value. Ignore any that another of them had certainly overwritten before the read
+      // began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

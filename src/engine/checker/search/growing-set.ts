@@ -41,7 +41,7 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // Reads with the same members may be in any order.
+    // Two reads that returned the same set may be linearized in either order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

@@ -2,8 +2,8 @@
 export interface IncrementalSearch {
   readonly steps: number;
   /**
-   * Bounds on the first violating event, set after a failed search. The history before event `reached` is
-   * linearizable. No linearization gets past event `limit`, ignoring operations that fail later.
+   * After a failed search, `reached` and `limit` are lower and upper estimates of the index of the first event that
+   * violates linearizability.
    */
   readonly reached: number;
   readonly limit: number;
@@ -11,7 +11,7 @@ export interface IncrementalSearch {
   run(steps: number): boolean | null;
 }
 
-/** Sorting this many operations costs about as much as exploring one configuration. */
+/** Cost conversion: sorting this many operations counts as one search step (one configuration). */
 const OPERATIONS_A_STEP = 100;
 
 /** Wraps a check that needs no search and finishes in about the time it takes to sort the operations. */

@@ -22,7 +22,7 @@ export interface JudgeOptions {
 const MAX_STEPS = 4_000_000;
 /** Step budget for finding a witness. A witness that needs more has hundreds of operations. */
 const MOST_TO_EXPLAIN = 100_000;
-/** Objects are searched round-robin, starting with this many steps; each round is `LONGER` times longer. */
+/** Each object's step budget in the first round of the round-robin search. Each later round multiplies it by `LONGER`. */
 const FIRST_TURN = 2000;
 const LONGER = 4;
 const SLICE = 20_000;
@@ -98,7 +98,7 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstBad(object, pending.quest, until);
-        // A violation was found, so search the other objects only for an earlier one.
+        // This object has a violation, so in the other objects look only for violations before it.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;

@@ -13,8 +13,8 @@ export interface Machine {
   step(state: number, action: number): number;
   looks(action: number): boolean;
   /**
-   * Preconditions that other actions must supply (`gives`) before an impossible action can become possible. May be
-   * incomplete; an empty list is always valid.
+   * For pruning: the values that other actions must first write (see `gives`) to make `action` possible from `state`.
+   * May be incomplete.
    */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;

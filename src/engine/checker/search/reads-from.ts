@@ -4,12 +4,15 @@ import type { RecordedTransaction } from '../steps.ts';
 
 /** A transaction, or part of one, that takes effect at a single point of the order. */
 export interface SerialUnit {
-  /** Event indices between which the unit took effect. `end` is capped by its first reader's completion. */
+  /**
+   * Event indices between which this transaction took effect. If another transaction read its writes, `end` is no later
+   * than that reader's completion.
+   */
   call: number;
   end: number;
-  /** A unit that must precede this one regardless of reads, such as the same process's previous one. */
+  /** A transaction that must precede this one regardless of reads, such as its process's previous one. */
   after: SerialUnit | null;
-  /** `from` is null for the initial value. */
+  /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
   readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];
   readonly writes: readonly string[];
 }

@@ -97,7 +97,7 @@ export class RegisterMachine implements Machine {
   readonly effort = 0;
   readonly tasks: readonly SearchTask[];
   private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
-  /** The value that each action requires; `~value` means any value but that one. */
+  /** For each action, the id of the value that the register must hold; `~id` means any value but that one. */
   private readonly wanted: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {

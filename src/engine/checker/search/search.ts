@@ -14,7 +14,7 @@ import type { IncrementalSearch } from './incremental-search.ts';
 
 /** Sentinel of the circular list of entries. */
 const HEAD = 0;
-/** Number of entries to scan ahead for the next read-only task. */
+/** How many history events to scan ahead for the next read-only operation. */
 const AHEAD = 100;
 /**
  * This many comparisons of configurations count as one step of the budget. Their cost matters only when many
@@ -29,7 +29,7 @@ interface OptionalGroup {
   readonly expires: number;
 }
 
-/** A backtracking point: the number of placed tasks, the state, and the branches left to try. */
+/** A backtracking point: the number of operations linearized, the state, and the branches left to try. */
 interface Frame {
   readonly placed: number;
   readonly state: number;
@@ -40,7 +40,7 @@ export class LinearizationSearch implements IncrementalSearch {
   reached = -1;
   limit = -1;
   private readonly machine: Machine;
-  /** Tasks that must be placed, in invocation order. */
+  /** Operations that every linearization must include, in invocation order. */
   private readonly required: readonly SearchTask[];
   private readonly optional: readonly OptionalGroup[];
   /** For each group of identical operations of unknown outcome, how many have been placed in the order. */
@@ -52,15 +52,18 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly callOf: Int32Array;
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
-  /** Placed tasks in order; ~i stands for an operation from optional group i. */
+  /** The operations linearized so far, in order; ~i stands for one from unknown-outcome group i. */
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
-  /** The current configuration: the task that completes next, the state, then all open tasks. */
+  /**
+   * The memoization key of the current search position: the next operation to complete, the object's state, then the
+   * pending operations.
+   */
   private readonly here: number[] = [];
   /**
-   * If the last placed task has an unknown outcome and no task has needed its effect yet: the state before it.
-   * Otherwise IMPOSSIBLE.
+   * If the operation just linearized has an unknown outcome: the state without it, used to detect that it was not
+   * needed. Otherwise `IMPOSSIBLE`.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -115,7 +118,7 @@ export class LinearizationSearch implements IncrementalSearch {
     }
   }
 
-  /** Places all read-only tasks that match the state, then records the resulting configuration. */
+  /** Linearizes all read-only operations that match the state, then records the resulting configuration. */
   private settle(): void {
     const { here, next, taskAt, required, machine, state } = this;
     here.length = 2;
@@ -140,7 +143,7 @@ export class LinearizationSearch implements IncrementalSearch {
     this.limit = Math.max(this.limit, this.reached);
   }
 
-  /** Candidates for the next placement, best last: earliest completion is best, optional operations worst. */
+  /** Candidates to linearize next, best last: the earliest to complete is best, unknown outcomes are worst. */
   private branches(): number[] {
     const { here, required, machine, state } = this;
     const branches: number[] = [];
@@ -163,8 +166,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Operations of unknown outcome that are worth trying next: invoked before event `before`, changing the state,
-   * and not identical to a completed operation in `branches`.
+   * The operations of unknown outcome worth linearizing next: those invoked before event `before` that change the state
+   * and do not duplicate a candidate in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;
@@ -179,16 +182,13 @@ export class LinearizationSearch implements IncrementalSearch {
     return candidates;
   }
 
-  /**
-   * True if `action` gives the same state whether or not the operation of unknown outcome that was just placed had
-   * happened.
-   */
+  /** True if the operation of unknown outcome just linearized makes no difference to the state after `action`. */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;
     return this.machine.step(this.without, action) === this.machine.step(this.state, action);
   }
 
-  /** The first read-only task invoked within `AHEAD` entries after `task` completes, or null. */
+  /** The first read-only operation invoked within `AHEAD` events after `task` completes, or null. */
   private nextRead(task: number): number | null {
     let entry = this.endOf[task]!;
     for (let seen = 0; seen < AHEAD && entry !== HEAD; seen++) {

@@ -1,15 +1,13 @@
 /**
- * Searches for a serial order of register transactions in which every read identifies its writer. The set of
- * placed transactions then determines the state (Biswas & Enea, OOPSLA 2019): a transaction can go next once the
- * writers it read from, and all other readers of what it overwrites, are placed. The only choice is the write
- * order per register. On a deadlock the search learns the conflicting choices and backjumps, like a SAT solver, so
- * independent choices do not multiply.
+ * Searches for a serial order of register transactions in which every read identifies its writer (Biswas & Enea, OOPSLA
+ * 2019). A transaction can go next once the order contains the writers it read from and all other readers of the values
+ * it overwrites. If none can, the search learns which choices of write order conflict and backjumps, like a SAT solver.
  */
 import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
-/** Inspecting this many transactions costs as much as placing one. */
+/** Cost conversion: inspecting this many transactions counts as one search step. */
 const LOOKS_A_STEP = 10;
 
 /** An ascending list of transactions, with a cursor to find the first unplaced one quickly. */
@@ -48,7 +46,10 @@ interface Version {
 /** A decision that one writer of a register precedes another. */
 type Choice = readonly [first: number, second: number];
 
-/** Constraint: in any order that makes the choices in `because`, one of `on` must be placed first. */
+/**
+ * A learned constraint: as long as the choices in `because` stand, a transaction cannot join the serial order before
+ * one of the transactions in `on`.
+ */
 interface Wait {
   readonly on: readonly number[];
   readonly because: readonly Choice[];
@@ -60,7 +61,7 @@ interface Node {
   readonly after: number;
   readonly reads: Version[];
   readonly writes: Version[];
-  /** Constraints learned from the deadlocks that placing this transaction led to. */
+  /** Constraints learned from dead ends that the search hit after choosing this transaction. */
   readonly learned: Wait[];
 }
 
@@ -69,7 +70,7 @@ const always = (on: number): Wait => ({ on: [on], because: [] });
 export class SerialOrder implements IncrementalSearch {
   reached = -1;
   readonly limit = Infinity;
-  /** Sorted by completion. */
+  /** The transactions, sorted by completion. */
   private readonly nodes: readonly Node[];
   private readonly isTimed: boolean;
   private readonly placed: Uint8Array;
@@ -103,7 +104,10 @@ export class SerialOrder implements IncrementalSearch {
     return true;
   }
 
-  /** Follows wait edges from `start` to a placeable transaction. Returns the waits if they deadlock. */
+  /**
+   * Finds a transaction that can go next in the serial order, by following what `start` waits for. If all are blocked,
+   * returns what each one waits for.
+   */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
     const open = [start];

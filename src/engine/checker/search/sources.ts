@@ -1,7 +1,6 @@
 /**
- * Computes which operations each result may depend on. Shrinking must remove an operation together with its
- * possible readers, or the rest would fail only because the writer is missing. If a subset closed in this sense is
- * not linearizable, neither is the whole history.
+ * Computes which operations each result may depend on. Shrinking a failing history must remove a write together with
+ * its possible readers; otherwise the rest would fail only because that write is missing.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -17,7 +16,7 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** Size limits for the pairwise comparison: for register models, and for the slower collection models. */
+/** Maximum operations to compare pairwise: one limit for registers, one for the slower collections. */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
@@ -149,7 +148,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // No valid source exists, so keep the overwritten write that shows where the value came from.
+      // This read is stale: its value had been overwritten. Still record the write of that value as its source.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -82,8 +82,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * True if the dequeues of unknown outcome can remove, each before its deadline, all elements that no known
-   * dequeue returned, given that the queue is empty at `emptyAt`.
+   * True if the dequeues of unknown outcome can account for every element that had to leave the queue but was never
+   * returned, assuming that the queue is empty at `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -94,8 +94,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // Look for a moment at which the queue can be empty: try this dequeue's start, then the start of each dequeue
-    // of unknown outcome during it.
+    // A dequeue that found the queue empty needs an instant at which it could be empty. Try from its own start, and
+    // from the start of each concurrent dequeue of unknown outcome.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -103,7 +103,10 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** Each element's deadline: the earliest completed dequeue of an element certainly enqueued after it. */
+/**
+ * For each element, the time by which FIFO order requires it to be gone: the first completed dequeue of an element
+ * enqueued after it.
+ */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

@@ -43,18 +43,22 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // A newer value was observed before an operation began that saw an older one.
+      // Stale read: a newer value had already been observed when an operation that saw an older one began.
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // Values outside every chain form a cycle of updates.
+  // Every value must be reachable from a plain write or the initial value. Any other lies on a cycle of updates, which
+  // is not linearizable.
   return chained === values.size && areOrderable(chains);
 }
 
-/** Every value that must have been current, with its interval. Returns null if one cannot have been. */
+/**
+ * Every value that the register must have held, with the time bounds that its operations imply. Null if it cannot have
+ * held one of them.
+ */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
   const makers = new Map<number, RegisterClaim>();
   for (const claim of claims) if (claim.made !== NOTHING) makers.set(claim.made, claim);
@@ -90,8 +94,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if no two chains must each precede the other. A chain with f < s is current throughout [f, s]; any other
- * needs one instant in [s, f].
+ * True if the update chains can be ordered without overlap. A chain occupies the register from its first completion `f`
+ * to its last invocation `s` or, if `s` comes first, for one instant in between.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

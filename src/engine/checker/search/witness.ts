@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the previous one, so that none could be removed alone. To allow
- * shrinking, an operation whose predecessor is removed becomes a blind write.
+ * Models in which each operation depends on the previous one. When shrinking a history removes an operation, its
+ * successor becomes a blind write, so that it need not be removed too.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 

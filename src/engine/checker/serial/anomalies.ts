@@ -49,7 +49,7 @@ export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> 
 
 const { ww, wr, rw, process, realTime, rwInTime, rwInSession } = KIND;
 
-/** Within a family, each cycle is a special case of the next. The same holds for the suffixes in `COUNTED`. */
+/** Families of cycle anomalies. Within a family, each anomaly is a special case of the next. */
 const FAMILIES: readonly (readonly CycleName[])[] = [
   ['G0', 'G1c'],
   ['G-single', 'G-nonadjacent', 'G2-item'],
@@ -62,10 +62,7 @@ export interface CycleKind {
 }
 
 export interface CycleSearch extends CycleKind {
-  /**
-   * The edge filter for computing strongly connected components. Each component then contains this kind of cycle
-   * or a more severe one.
-   */
+  /** Which edges to follow when finding the strongly connected components in which to look for this kind of cycle. */
   readonly search: CycleFilter;
   readonly shape: CycleShape;
   /** The strongest isolation level that can still hold given such a cycle; null if none. */

@@ -1,7 +1,10 @@
 import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
-/** One edge of the kinds in `first`, then edges of the kinds in `rest`. `apart` forbids adjacent rw edges. */
+/**
+ * The pattern of cycle to search for: `first` and `rest` are bit masks of the edge kinds allowed for the first edge and
+ * for the others. `apart` forbids two rw edges in a row.
+ */
 export interface CycleShape {
   readonly first: number;
   readonly rest: number;
@@ -9,22 +12,20 @@ export interface CycleShape {
 }
 
 /**
- * Number of edges that the search for a shorter cycle may visit: an amount per node of the component, plus a base
- * amount.
+ * Budget, in edges visited, for finding a shorter cycle: `WORK_A_MEMBER` per node of the component, plus `LEAST_WORK`.
  */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
-/** Budget multiplier while no cycle has been found yet. */
+/** Multiplier on the search budget while no cycle has been found yet. */
 const PATIENCE = 8;
 
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
-  /** Visit marks: the last component that contained each node, and the last walk that reached each state. */
+  /** These arrays mark nodes with the number of the current component or search, so they never need clearing. */
   private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;
   /**
-   * Back pointers of the search: for each state, the state of the previous transaction on the path, and the kind
-   * of edge taken from it.
+   * Back pointers of the breadth-first search, for rebuilding the cycle: the predecessor and the kind of edge from it.
    */
   private readonly before: Int32Array;
   private readonly cameBy: Uint8Array;
@@ -41,7 +42,7 @@ export class Cycles {
     this.cameBy = new Uint8Array(2 * graph.nodes);
   }
 
-  /** The shortest wanted cycle among the nodes of `component`. A large component is searched only in part. */
+  /** The shortest cycle of the requested shape within `component`. A large component is only partly searched. */
   shortest(
     component: readonly number[],
     shape: CycleShape,
@@ -62,10 +63,7 @@ export class Cycles {
     return shortest;
   }
 
-  /**
-   * Breadth-first search for a cycle through `start` with fewer than `below` links, or null. Auxiliary nodes do
-   * not count.
-   */
+  /** Breadth-first search for a cycle through `start` with fewer than `below` dependencies; null if there is none. */
   private cycleThrough(
     start: number,
     shape: CycleShape,
@@ -121,7 +119,7 @@ export class Cycles {
     return links.reverse();
   }
 
-  /** Relabels a link as Elle does if two transactions have several dependencies: ww, else wr, else rw. */
+  /** If two transactions have several dependencies, labels their edge as Elle does: ww, else wr, else rw. */
   private plainest(link: DependencyEdge): DependencyEdge {
     const { first, ends, kinds, transactions } = this.graph;
     for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
@@ -140,7 +138,7 @@ export class Cycles {
   }
 }
 
-/** A walk without adjacent rw edges may visit a transaction twice; if so, returns that inner cycle. */
+/** Reduces a closed walk to a simple cycle: if it visits a transaction twice, returns the part in between. */
 function simple(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
   const left = new Map<number, number>();
   for (const [at, { from }] of walk.entries()) {

@@ -90,7 +90,7 @@ export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];
-  /** Auxiliary nodes by start index and length (a power of two). Each leads to all targets in its range. */
+  /** The segment tree's nodes, by start index and length. Each has a path to every target in its range. */
   private readonly nodes = new Map<string, number>();
 
   constructor(graph: DependencyGraph, targets: readonly number[]) {
@@ -169,8 +169,8 @@ export class BuiltDependencyGraph {
   }
 
   /**
-   * The state reached via `edge`, or -1 if the edge is not allowed. A state is 2 * node, plus 1 if entered by an
-   * `rw` edge.
+   * Follows `edge` from a search state; -1 if the filter forbids it. A state is 2 * node, plus 1 if the last edge was
+   * `rw`, so that two `rw` edges in a row can be forbidden.
    */
   nextState(state: number, edge: number, { kinds, apart }: CycleFilter): number {
     const kind = this.kinds[edge]!;
@@ -184,8 +184,8 @@ export class BuiltDependencyGraph {
   }
 
   /**
-   * Tarjan's strongly connected components (1972). `knots` lists those with a cycle, each as ascending nodes.
-   * `rank` is per node; no edge leads to a higher rank.
+   * Tarjan's strongly connected components (1972). `knots` lists the components that contain a cycle. `rank` gives each
+   * node's position in reverse topological order.
    */
   components(search: CycleFilter): { readonly knots: number[][]; readonly rank: Int32Array } {
     const rank = new Int32Array(this.nodes);
@@ -203,7 +203,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that ranks follow time closely and prune searches well.
+    // Start from the latest transaction, so that the topological order follows time. Cycle searches use that order to
+    // skip nodes.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;

@@ -11,7 +11,7 @@ import type { RecordedTransaction } from '../steps.ts';
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** Number of occurrences: components with such a cycle, or reads that show the anomaly. */
+  /** How often the anomaly occurs, counted in reads or, for a cycle, in strongly connected components. */
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
@@ -83,7 +83,8 @@ export function isolationOf(
   const lost = lostUpdates(transactions, records.twice).map((pair) =>
     anomalyOf(transactions, pair, 'lost-update'),
   );
-  // Rank lost updates after G0 and G1c, which are worse, and before rw cycles, which are less specific.
+  // List lost updates after the more severe G0 and G1c cycles, but before the cycles with rw edges, which are less
+  // specific.
   const isWorse = ({ name }: Anomaly): boolean => name === 'G0' || name === 'G1c';
   for (const found of [
     ...cyclic.filter(isWorse),
@@ -98,8 +99,8 @@ export function isolationOf(
 }
 
 /**
- * For each strongly connected component, finds one cycle of each kind that an earlier one does not imply. Also
- * returns the strongest isolation level that all these cycles allow.
+ * For each strongly connected component, finds one cycle of each anomaly kind, skipping kinds implied by a cycle
+ * already found. Also returns the strongest isolation level that all these cycles allow.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
@@ -128,7 +129,9 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
   return { cycles, leaves };
 }
 
-/** For each version that two transactions both read and then overwrote, that pair as a cycle. */
+/**
+ * Finds lost updates: two transactions that read and then overwrote the same version. Each pair is returned as a cycle.
+ */
 function lostUpdates(
   transactions: readonly RecordedTransaction[],
   twice: ReadonlySet<string> = new Set(),

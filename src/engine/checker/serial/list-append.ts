@@ -122,7 +122,10 @@ export class Lists {
     }
   }
 
-  /** True if one of `returned` and the longest read is a prefix of the other. Updates the longest read. */
+  /**
+   * True if the list `returned` agrees with the longest read so far (one is a prefix of the other). Updates the longest
+   * read.
+   */
   private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
     const common = Math.min(returned.length, longest.length);

@@ -1,7 +1,7 @@
 /**
- * Checks eventual and strong eventual consistency, which concern replica state. If the state is available, it
- * decides (basis "state"). Otherwise final reads can confirm convergence: once a key has no pending writes, all
- * readers return one version. Differing reads give `unknown`, since they might converge later.
+ * Checks eventual and strong eventual consistency from replica state, if available. Otherwise uses each key's reads
+ * after its last write: if they agree, the replicas converged; if not, the verdict is `unknown`, since they still
+ * might.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
@@ -62,8 +62,7 @@ export function convergenceOfReads(records: readonly OperationRecord[]): Converg
   const last = new Map<string, Map<number, number>>();
   records.forEach(({ service, client, op, outcome, seen, invokedIndex }, at) => {
     const key = `${service}/${op.key}`;
-    // Skip reads that began before the key's last write completed. This also skips updates, which begin before
-    // their own write completes.
+    // Compare only reads that began after the key's last write completed.
     if (!seen || outcome === 'failed' || invokedIndex < (written.get(key) ?? -Infinity)) return;
     const sessions = last.get(key) ?? new Map<number, number>();
     last.set(key, sessions.set(client, at));

@@ -4,13 +4,18 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For an `overwrite` edge: an operation that came after `from` but read the value written by `to`. */
+  /**
+   * For an edge that orders two writes: the operation that proves the order, by running after `from` yet reading the
+   * value of `to`.
+   */
   readonly reader?: number;
-  /** For an `overwrite` edge: the writer of the value that `from` read and `to` replaced. */
+  /**
+   * For an edge from a read to a later write: the operation that wrote the value which `from` read and `to` overwrote.
+   */
   readonly replaced?: number;
   /**
-   * For an `overwrite` edge: the path it was inferred from. The path leads from `from` to `to` and uses only the
-   * first `edges` edges of the list.
+   * For an inferred edge: the two ends of the path that justifies it, and how many edges the graph had when it was
+   * inferred.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }

@@ -1,7 +1,7 @@
 /**
- * Reads-from (wr) and session order (so), the relations by which Biswas & Enea (OOPSLA 2019) and Bouajjani et al.
- * (POPL 2017) define the weak models. A read's value identifies its writer; reads of values written twice count as
- * undecided. Also collects reads that no model allows.
+ * Builds the reads-from and session-order relations, by which Biswas & Enea (OOPSLA 2019) and Bouajjani et al. (POPL
+ * 2017) define weak consistency models. A read's value identifies its writer, unless it was written twice. Also
+ * collects reads that no model allows.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains } from './partial-order.ts';
@@ -47,15 +47,15 @@ interface Written {
 export class SessionDependencies implements SessionChains {
   readonly size: number;
   /**
-   * Sessions as chains of transactions. A transaction of unknown outcome that was read from gets its own chain: it
-   * follows its session's earlier transactions but need not precede the later ones.
+   * Each session's transactions, in order. One of unknown outcome gets a separate list, because it may take effect
+   * after its session's later ones.
    */
   readonly chains: number[][] = [];
   /** For each transaction: its chain (-1 if it did not happen), its index there, and its session predecessor. */
   readonly chain: Int32Array;
   readonly place: Int32Array;
   readonly before: Int32Array;
-  /** For each transaction of unknown outcome, a reader that proves it happened. */
+  /** For each transaction of unknown outcome, a transaction that read its write and so proves it committed. */
   readonly shownBy: Int32Array;
   readonly reads: (readonly ExternalRead[])[] = [];
   readonly keys: ReadonlySet<string>[] = [];
@@ -85,7 +85,7 @@ export class SessionDependencies implements SessionChains {
       sessions.set(session, by);
       happened.push(by);
     });
-    // A transaction that was read from did happen, and so did the ones it read from.
+    // If a transaction's write was read, it must have committed, so include its own reads too.
     for (const by of happened) {
       this.reads[by] = this.readsOf(by);
       for (const { from } of this.reads[by]) {
@@ -111,7 +111,7 @@ export class SessionDependencies implements SessionChains {
     return low === 0 ? NOBODY : writers[low - 1]!;
   }
 
-  /** The transactions that `by` read from and, if its outcome is unknown, the reader that confirms it. */
+  /** The transactions that `by` read from and, if its outcome is unknown, a reader that proves it committed. */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);
     return [...writers, this.shownBy[by]!].filter((each) => each !== NOBODY);

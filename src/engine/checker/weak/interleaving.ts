@@ -73,7 +73,7 @@ export class Interleaving {
     return false;
   }
 
-  /** Places all placeable reads, then returns the placeable writes in history order. */
+  /** Appends to the order all reads that can go next, then returns the writes that can, in history order. */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {

@@ -54,7 +54,10 @@ export function contradictionAt(
   return contradictionIn(size, [...edges, ...forced]);
 }
 
-/** The edge `seen` -> `writer`, forced because `seen` precedes `reader`, which read `writer`'s value. */
+/**
+ * Builds the edge that orders write `seen` before write `writer`: `reader` came after `seen`, yet read the value of
+ * `writer`.
+ */
 export function overwritten(
   seen: number,
   writer: number,
@@ -66,8 +69,8 @@ export function overwritten(
 }
 
 /**
- * Calls `force` for the edges that read committed requires. Scans the reads backwards; only each key's next read
- * needs an edge, because the edges for later reads follow from it.
+ * Read committed: once a transaction has read from a writer, that writer's other writes are visible to its later reads.
+ * Calls `force` for the next read of each such key, which implies the rest.
  */
 function committed(
   { keys }: SessionDependencies,
@@ -109,8 +112,8 @@ function atomic(
 }
 
 /**
- * Calls `force` for the edges that causal consistency requires. Only each session's last visible writer needs an
- * edge, because the earlier ones precede it.
+ * Causal consistency: calls `force` for the writes that happened before each read. The last such write of each session
+ * is enough, as the earlier ones precede it.
  */
 function causal(
   dependencies: SessionDependencies,

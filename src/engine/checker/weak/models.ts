@@ -15,7 +15,7 @@ import type { ModelProof } from './proof.ts';
 import type { WeakModelTransaction } from './transactions.ts';
 import { contradictionOfViews, saturateEdges } from './views.ts';
 
-/** Strongest first, so that models implied by a satisfied one can be skipped. */
+/** The weak consistency models, strongest first, so that those implied by a satisfied one can be skipped. */
 export const WEAK_MODELS = [
   'sequential',
   'causal',
@@ -28,7 +28,10 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Extra placements allowed in a quick first search, before inferring edges from the reads. */
+/**
+ * Extra steps allowed for a quick first search for a sequential order, tried before the slower inference of ordering
+ * edges.
+ */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
@@ -74,8 +77,8 @@ export class WeakModels {
   }
 
   /**
-   * Proves that some operations cannot be ordered in real time; null if no proof is found. Starts from `few` and
-   * adds, as needed, the writers they read from and the readers that confirm operations of unknown outcome.
+   * Builds a proof that the operations `few` are not linearizable, adding related operations as needed. Null if no
+   * proof is found.
    */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.
@@ -97,8 +100,8 @@ export class WeakModels {
   }
 
   /**
-   * Proves that `read` was stale: `expected` precedes it and follows `returned` (-1 for the initial value).
-   * Returns null if no proof is found.
+   * Proves that `read` was stale: it returned the write `returned` (-1 for the initial value) although the newer write
+   * `expected` preceded it. Null if no proof is found.
    */
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
@@ -106,7 +109,7 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // No path shows that the read is stale, so the expected version itself came from an invalid read. Prove that
+    // If no path proves the read stale, the real fault is an invalid read, such as of a value never written. Prove that
     // instead.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);

@@ -30,7 +30,8 @@ function accessesOf({
     case 'failed':
       return [];
     case 'declined':
-      // A declined update reads the version it saw; a declined CAS only shows which version was not current.
+      // A declined update counts as a read. A declined CAS does not: it only shows that its expected version was not
+      // current.
       return seen && op.f !== 'cas' ? [read(seen.id)] : [];
     case 'ok':
       if (op.f === 'cas') return [read(op.expected), write];

@@ -13,7 +13,7 @@ export class PartialOrder {
   private readonly chain: Int32Array;
   private readonly place: Int32Array;
 
-  /** `edges` must also link the consecutive members of each chain. */
+  /** `edges` must include an edge between each two consecutive nodes of every session's chain. */
   constructor(size: number, { chains, chain, place }: SessionChains, edges: readonly OrderEdge[]) {
     const graph = new Graph(size, edges);
     const order = graph.sorted();

@@ -23,10 +23,7 @@ export interface ModelProof {
   readonly support: readonly OrderEdge[];
 }
 
-/**
- * Budget for shrinking a proof, in transactions rechecked over all attempts. A cycle needs a few hundred; after an
- * exhaustive search, shrinking starts from the whole history.
- */
+/** Budget for shrinking a proof: the total number of transactions to recheck over all attempts. */
 const SHRINK_BUDGET = 1_000_000;
 
 export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
@@ -55,7 +52,7 @@ export function proofOf(
     }
   }
   const left = subHistory(transactions, members);
-  // If the smaller search budget cannot reproduce the violation, report it without a cycle.
+  // Rechecking uses a smaller search budget and may find nothing; the violation is then reported without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = unfolded(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
@@ -126,8 +123,8 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
 }
 
 /**
- * Returns the cycle and its support: the paths behind its overwrite edges, recursively, and the reads that confirm
- * transactions of unknown outcome.
+ * Returns the cycle, plus the further edges needed to justify it: those from which its edges were inferred, and reads
+ * showing that its transactions committed.
  */
 function unfolded(
   all: readonly WeakModelTransaction[],

@@ -13,7 +13,7 @@ export interface TransactionAccess {
 }
 
 export interface WeakModelTransaction {
-  /** In execution order. */
+  /** The transaction's reads and writes, in execution order. */
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**

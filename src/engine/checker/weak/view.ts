@@ -1,13 +1,13 @@
 /**
- * A partial order shared by all sessions, plus the few edges that one session adds. Each added edge has its own
- * vector clock, so the shared order is never recomputed.
+ * One session's view of the order of transactions: the partial order shared by all sessions, plus a few edges of its
+ * own. These are kept apart, so the shared order is never recomputed.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
   readonly edge: OrderEdge;
-  /** Vector clock of the edge: for each session's chain, how many transactions precede `edge.to` through this edge. */
+  /** Vector clock of this edge: for each session, how many of its transactions the edge orders before `edge.to`. */
   readonly clock: Int32Array;
 }
 
@@ -33,7 +33,7 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Records an impossible edge (one into the initial state) and marks this session as having no valid order. */
+  /** Marks this session as having no valid order, because `edge` would put a transaction before the initial state. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;

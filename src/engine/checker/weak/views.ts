@@ -138,7 +138,7 @@ export function saturateEdges(
   }
 }
 
-/** Drops the elements that a minimal one precedes, since their edges would be redundant. */
+/** Keeps only the minimal elements of the partial order; edges to the others would be redundant. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

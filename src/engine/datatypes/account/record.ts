@@ -1,6 +1,6 @@
 /**
- * A bank account: the balance, and every posting by id with its result. This makes postings idempotent and rejects
- * one that arrives after its own undo (Helland 2007, "Life beyond Distributed Transactions").
+ * A bank account: the balance, and every posting (debit or credit) by id with its result. This makes postings
+ * idempotent and rejects one that arrives after its own undo (Helland 2007, "Life beyond Distributed Transactions").
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -14,7 +14,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How often a retry was posted again. An undo takes back only the first. */
+  /** How many extra times retries applied this debit or credit. An undo reverses only the original. */
   readonly repeats?: number;
 }
 
@@ -61,8 +61,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // Settling changes nothing unless the posting is held. An undo is recorded even if its posting has not arrived
-    // yet.
+    // Only a reserved (`held`) debit or credit can be settled. An undo is always recorded, as it may arrive before the
+    // request it cancels.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
@@ -86,7 +86,10 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** Without idempotency keys, each retry of a `take` or `give` is posted again, if the balance covers it. */
+/**
+ * Without idempotency keys, each retry of a debit (`take`) or credit (`give`) is applied again, if the balance covers
+ * it.
+ */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -96,7 +99,7 @@ const repeating: Kind['change'] = (seen, request, at) => {
   return contentOf({ balance: account.balance + first.amount, postings });
 };
 
-/** Injected bug: a retried id is posted again, and leaves no trace of that. */
+/** Injected bug: a retried debit or credit is applied again, and the repeat is not recorded. */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -105,7 +108,7 @@ const forgets: Partial<Kind> = {
   },
 };
 
-/** Injected bug: an undo that arrives before its posting is ignored. */
+/** Injected bug: an undo that arrives before the debit or credit it cancels is ignored. */
 const forgetsUndos: Partial<Kind> = {
   change: (seen, request, at) => {
     const undo = actionFieldsOf(request, 'undo');
@@ -123,15 +126,15 @@ export const account: Kind = {
   change,
   told: resultOf,
   under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
-  // An overloaded bank may decline a new posting, but never a settle or undo, because it has already committed to
-  // those.
+  // An overloaded bank may decline a new debit or credit, but never a settle or undo, because it has already committed
+  // to those.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
 /**
- * Rupees spent from a credit that a saga later cancelled: the amount by which the remaining postings, in order,
- * would have overdrawn the account.
+ * Rupees that the account holder spent out of credits that a saga later cancelled, measured as the overdraft without
+ * those credits.
  */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];

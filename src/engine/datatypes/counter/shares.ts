@@ -19,7 +19,10 @@ import type { CounterState } from './record.ts';
 import { EMPTY, join, netOf, total } from './state.ts';
 import type { PnCounter } from './state.ts';
 
-/** The snapshots of the counter that replicas took at a switch of consistency mode, merged as they are received. */
+/**
+ * The merged snapshots of the counter that replicas exchange when the consistency mode switches, to learn how much
+ * stock is left.
+ */
 interface SwitchSnapshots extends PnCounter {
   readonly since: ModeSwitchContext['since'];
   readonly copies: number;
@@ -28,7 +31,9 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface Shared extends CounterState {
-  /** Snapshots from the last switch to independent selling; absent if there was none. */
+  /**
+   * Counter snapshots from the last switch to a mode in which each replica sells on its own; absent if there was none.
+   */
   readonly versions?: SwitchSnapshots;
   /** Snapshots from the last switch to a replicated log; absent if there was none. */
   readonly log?: SwitchSnapshots;
@@ -58,8 +63,8 @@ function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // The stock was never split here, but another replica may have received all the snapshots and be selling its
-  // share, so sell nothing.
+  // Snapshots from an earlier mode switch are missing, so the size of the shares that other replicas may be selling is
+  // unknown. Sell nothing.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

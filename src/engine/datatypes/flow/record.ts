@@ -18,8 +18,8 @@ export interface Payment<Stage extends string = string> {
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
   /**
-   * Set once a call has timed out, if the state machine has `failover` on. Later calls then start at another
-   * replica.
+   * Set once a call has timed out, if the payment flow enables `failover`. Its later calls then try another replica
+   * first.
    */
   readonly late?: true;
   /**
@@ -47,7 +47,10 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** Returns `next`, or the `onExceeded` stage if entering `next` would exceed the limit on the amount at risk. */
+/**
+ * Returns the payment's next stage: `next`, or `onExceeded` if that would put more money at risk than the flow's
+ * `limit` allows.
+ */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -117,8 +120,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore the result of a call that the payment no longer waits for. For `pay-to` requests, still return new
-  // content, so that saved runs keep their trace hashes.
+  // Ignore a result that the payment no longer waits for. `pay-to` flows return an equal copy, because the trace hashes
+  // of saved runs depend on that.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);

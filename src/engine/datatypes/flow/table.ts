@@ -38,6 +38,6 @@ export interface FlowTable {
 
 export const hasEnded = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
 
-/** Whether a credit can be undone after its payee has spent it, as in a saga. */
+/** True if this payment flow can undo a credit, as a saga does, even after the payee has spent it. */
 export const undoesCredit = ({ calls }: FlowTable): boolean =>
   Object.values(calls).some(({ act, of }) => act === 'undo' && calls[of!]!.act === 'give');

@@ -7,8 +7,8 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * UPI replies within 15 s (NPCI circular, April 2025); 6 s per bank is our assumption. The backoff exceeds the
- * timeout, so the call is not retried.
+ * One attempt only, since the backoff exceeds the timeout. UPI (India's instant payments) must reply within 15 s (NPCI
+ * circular, April 2025); we assume 6 s for each of its two banks.
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /**
@@ -104,7 +104,10 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** Maximum rupees per offline sale. This and the total of 2,000 are the RBI's offline limits (August 2023). */
+/**
+ * Maximum rupees per offline sale. This and the total of 2,000 are the Reserve Bank of India's offline limits (August
+ * 2023).
+ */
 export const FLOOR_LIMIT = 500;
 
 /** Store and forward: a card terminal approves small sales offline. What the issuer declines later is the shop's loss. */
@@ -143,7 +146,10 @@ export const TERMINAL = {
   limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
-/** An outbox for NEFT: an order is accepted at once, and sent to the clearing centre until that answers. */
+/**
+ * An outbox for NEFT (batched bank transfers): an order is accepted at once, then resent to the clearing centre until
+ * it replies.
+ */
 export const ORDERS: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },

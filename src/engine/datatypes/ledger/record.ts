@@ -98,9 +98,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Caps each replica's unconfirmed payments at `limit`, so the overdraft is at most `limit` per other paying
- * replica. While one replica is unreachable, all others refuse once they reach the cap. A replicated log sees all
- * payments and needs no cap.
+ * Limits the overdraft: a replica refuses a payment if its payments not yet confirmed by all other replicas would
+ * exceed `limit`. A replicated log sees all payments and needs no limit.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,
@@ -116,7 +115,7 @@ const within = (limit: number): Partial<Kind> => ({
 const having = (content: Content | null, left: Content | null): Content | null =>
   content && left && contentOf({ ...ledgerOf(content), rights: left });
 
-/** Each replica pays only from its own rights, so the balance never goes negative. */
+/** Escrow: each replica pays only from its own share of the balance, so the balance never goes negative. */
 function sharedOut(rights: Kind): Partial<Kind> {
   const rightsIn = (content: Content): Content => {
     const ledger = ledgerOf(content);
@@ -148,8 +147,8 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // The spending limit applies only if replicas merge their ledgers instead of overwriting them.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Neither kind of limit counts debits made by multi-step payments, so a ledger with a limit accepts no calls
-    // from them.
+    // Accept no calls from other services' payment flows (`serves`), because their debits would bypass the spending
+    // limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

@@ -8,7 +8,7 @@ import { byTag, countOf, greater, isTag } from '../record.ts';
 import type { Counts, ChangeTag } from '../record.ts';
 
 export interface OrSet {
-  /** Sorted by item; each item's tags are sorted with `byTag`. */
+  /** The set's items in sorted order, each with the unique ids (tags) of its adds, sorted with `byTag`. */
   readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
   /** Version vector: all of a replica's changes up to this count are included. */
   readonly heard: Counts;

@@ -5,9 +5,8 @@ import { insert, join, known, lastOf, nextTag, places, remove, replayed, textOf 
 import type { TextCharacters } from './state.ts';
 
 /**
- * Maximum number of characters, including tombstones. Every change sends the whole text (33 KB when full) to every
- * replica. At four times this limit, a keystroke took 8 ms instead of 1.3 ms, and a run that filled the text held
- * 36 MB instead of 4 MB.
+ * Maximum number of characters, including tombstones. Kept small because every change sends the whole text (33 KB when
+ * full) to every replica.
  */
 const MOST = 500;
 
@@ -35,8 +34,8 @@ function written(
 }
 
 /**
- * Counts occurrences of `text` among the characters sorted by id (`tag`), an order in which each insert is
- * contiguous.
+ * Counts how often a string was inserted. `letters` is in creation order, so later edits never split an inserted
+ * string.
  */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
@@ -45,9 +44,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing; tombstones count as present. Counts both by character and by
- * whole insert and takes the greater, since each can miss a loss: the characters of "no" hide a lost "on", and a
- * lost insert can be a substring of another.
+ * Counts acknowledged characters that are missing (tombstones count as present). Compares both single characters and
+ * whole inserted strings and takes the greater loss, since either method alone can miss one.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -93,7 +91,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Positions refer to the text that the client saw. Under last-writer-wins, parts of it may be gone.
+    // The ids of the characters that the client saw, to which its positions refer. Under last-writer-wins, some may no
+    // longer exist.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -11,7 +11,7 @@ export interface TextCharacter {
   readonly tag: ChangeTag;
   /** One user-perceived character (grapheme). */
   readonly sign: string;
-  /** Null is the root, the start of the text, which has only right children. */
+  /** The parent character's id. Null means the root (the start of the text), which has only right children. */
   readonly parent: ChangeTag | null;
   readonly side: 'left' | 'right';
   readonly gone?: true;
@@ -19,7 +19,7 @@ export interface TextCharacter {
   readonly by?: ClientId;
 }
 
-/** Sorted with `byTag`. */
+/** A text's characters, sorted by unique id (`byTag`), not in reading order. */
 export type TextCharacters = readonly TextCharacter[];
 
 /** Index of the character with `tag`, or -1 (binary search). */
@@ -39,7 +39,7 @@ function read(letters: TextCharacters): TextCharacter[] {
   type Children = Record<TextCharacter['side'], number[]>;
   const children = letters.map((): Children | undefined => undefined);
   const first: number[] = [];
-  // `letters` is sorted by tag, so each list of children is too.
+  // `letters` is sorted by character id, so each list of children is sorted too.
   for (const [at, { parent, side }] of letters.entries()) {
     if (parent === null) first.push(at);
     else (children[indexOf(letters, parent)] ??= { left: [], right: [] })[side].push(at);
@@ -70,7 +70,7 @@ export const places = (letters: TextCharacters): readonly ChangeTag[] =>
 export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): readonly ChangeTag[] =>
   tags.filter((tag) => indexOf(letters, tag) >= 0);
 
-/** The tag of the visible character before position `at`; null at the start of the text. */
+/** The id of the visible character before position `at`; null at the start of the text. */
 export const before = (letters: TextCharacters, at: number): ChangeTag | null =>
   places(letters).slice(0, at).at(-1) ?? null;
 
@@ -79,7 +79,7 @@ export const lastOf = (letters: TextCharacters, client: ClientId): ChangeTag | n
     .filter(({ by }) => by === client)
     .reduce<ChangeTag | null>((last, { tag }) => (last && last[1] > tag[1] ? last : tag), null);
 
-/** A new tag whose count exceeds all known counts (a Lamport clock). */
+/** A new character id whose count exceeds all known counts (a Lamport clock). */
 export const nextTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
   replica,
   1 + letters.reduce((most, { tag: [, count] }) => Math.max(most, count), 0),
@@ -99,11 +99,11 @@ function placeAfter(
   if (!isTaken) return { parent: after, side: 'right' };
   const all = read(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
-  // `after` has a right child, so it has a successor.
+  // Character `after` has a right child, so the next character in reading order must exist.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
-/** Inserts characters after `after` with consecutive tags, each as the right child of the previous one. */
+/** Inserts characters after `after` with consecutive ids, each as the right child of the previous one. */
 export function insert(
   letters: TextCharacters,
   graphemes: readonly string[],

@@ -18,7 +18,7 @@ export const likes: Lesson = {
   version: 1,
   id: 'likes',
   run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
-  // Starts before the first like, so that each city counts only its own likes.
+  // Start before any client sends a like, so that each partitioned city counts only its own likes.
   starts: ms(1000),
   steps: [
     {
@@ -61,7 +61,7 @@ export const likes: Lesson = {
     {
       say: 'seats',
       again: true,
-      // The seat sale begins at 12 s.
+      // Start just before the scenario's seat sale, which begins at 12 s.
       starts: ms(11_500),
       run: { settings: [{ path: SEATS, value: 'counter' }] },
       shown: { service: 'seats', key: 'seats' },

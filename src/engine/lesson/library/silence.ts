@@ -99,7 +99,7 @@ const CITIES = [
 ];
 const CABLE = ['mumbai-delhi'];
 
-/** The smallest system for the theorem: two replicas and one link. */
+/** The smallest system that shows the CAP theorem: two replicas and one link. */
 const twoCities: Scenario = {
   version: 1,
   name: 'two-cities',

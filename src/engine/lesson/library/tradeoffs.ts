@@ -135,7 +135,7 @@ export const quorum: Lesson = {
 
 const AT_ONCE = [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))];
 
-/** The loser has to try again, which can take longer than the phones' usual deadline. */
+/** Settings for Paxos (SERIAL). Client deadlines are raised, because the proposer that loses the race must retry. */
 const SERIAL = [
   ...['read', 'write'].map((field) => ({ path: `services.main.${field}`, value: 'SERIAL' })),
   ...['asha', 'ravi'].map((id) => ({ path: `clients.${id}.deadline`, value: ms(2000) })),

@@ -1,6 +1,6 @@
 /**
- * Records that `peer` has a version on disk, for data types whose decision to decline depends on what peers hold.
- * Not journaled: after a crash a replica knows nothing about its peers and errs towards declining.
+ * Records that `peer` has a version on disk, for data types that limit how much may be unconfirmed. Not persisted:
+ * after a crash the replica assumes that peers have nothing, which is the safe side.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, merges } from './crdt-versions.ts';

@@ -97,7 +97,7 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   }
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
-  // The result merges every responder's data, so the smallest of their staleness bounds applies.
+  // The result is as fresh as the freshest responder, so use the smallest staleness bound.
   const age = answers.reduce((least, answer) => Math.min(least, answer.age), Infinity);
   const isAwaited = config.readRepair === 'blocking' && config.bug !== 'repair-not-awaited';
   if (isAwaited) {
@@ -180,7 +180,7 @@ function conclude(
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Injected bug: a change stamped with its request time may lose to the version it was based on.
+  // Injected bug: stamp the update with the time of its request, so that it may lose to the very version it read.
   const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
   const seen = newest.value;
   switch (op.f) {

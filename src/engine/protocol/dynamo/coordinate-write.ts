@@ -47,10 +47,10 @@ export function startWrite(
   state.remembered.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // Persist locally before sending in two cases. With staleness bounds, the replica must know its own writes after
-  // a crash. For a CRDT, even on a non-owner, the replica's next change will claim to include this one.
+  // Persist locally before sending if a crash must not lose this write: staleness bounds and CRDT version vectors both
+  // assume that a replica has all its own writes.
   if (tracksStaleness(config) || merges(version)) apply(step, version);
-  // Otherwise send before the local disk syncs, so that the disks work in parallel.
+  // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {
     if (replica !== state.self) out.send(replica, { kind: 'copy', owner, version });
   }

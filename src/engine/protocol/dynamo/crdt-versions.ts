@@ -1,6 +1,6 @@
 /**
- * A version of a state-based CRDT (Shapiro et al. 2011, section 2). Versions are joined, never superseded.
- * `merged` lists the changes included; stamp and id are those of the latest change and imply no order.
+ * Versions of a state-based CRDT (Shapiro et al. 2011, section 2). They are merged rather than overwritten, so their
+ * version vector (`merged`) orders them, not their timestamp.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import { compareVersions } from '../../causality/stamp.ts';
@@ -46,9 +46,8 @@ export function joinVersions(
 }
 
 /**
- * Returns the version after `replica` changed `base` to `content`. The version vector counts the change under
- * `replica`, even if a client supplied the timestamp, because only a replica's changes each include all its
- * earlier ones.
+ * Returns the CRDT version that results when `replica` changes `base` to `content`. The change always counts in that
+ * replica's version vector entry, even if a client supplied the timestamp.
  */
 export function withLocalChange(
   base: MergingVersion,

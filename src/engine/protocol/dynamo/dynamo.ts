@@ -131,7 +131,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       case 'configure':
       case 'takeover':
       case 'transfer':
-        // The ring is fixed, and has no leader.
+        // Ignore membership and leadership changes: the Dynamo ring is fixed and has no leader.
         return;
       case 'synced':
       case 'returned':

@@ -11,7 +11,8 @@ import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
   const { live: everywhere } = placementOf(step, request.op.key);
-  // A coordinator in another region would run that region's Paxos.
+  // Under LOCAL_SERIAL, forward only within this region: a coordinator elsewhere would run Paxos among its own region's
+  // replicas.
   const region = regionOf(step.config);
   const live =
     step.config.write === 'LOCAL_SERIAL'

@@ -15,8 +15,8 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
 });
 
 /**
- * The id by which a hint is acknowledged. For a CRDT it is the hash of its changes (`mark`), so a hint that has
- * since merged more changes stays pending.
+ * The id with which a hint is acknowledged. For a CRDT it hashes the merged changes, so acknowledging an older state
+ * does not delete a newer hint.
  */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 

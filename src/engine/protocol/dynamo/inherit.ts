@@ -6,8 +6,8 @@ import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
 
 /**
- * Converts a version from the Raft log when a service switches to Dynamo. Log versions are totally ordered, so
- * they all share one extra version vector entry.
+ * Converts a version from the Raft log when a service switches to Dynamo. In version vectors, the log counts as one
+ * extra replica.
  */
 function versionOf(
   held: HeldVersion,
@@ -17,7 +17,7 @@ function versionOf(
 ): DynamoVersion {
   const { key, value, stamp } = held;
   if (kindOf(key).join) {
-    // For a CRDT, treat the content as a local change: other replicas are not known to hold it.
+    // Record a CRDT's content as a new change by this replica, so that it spreads to replicas that may lack it.
     const before = held.merged ?? NO_HISTORY;
     const time = Math.max(at, (before[self] ?? 0) + 1);
     const merged = advanceVector(before, self, time);
@@ -29,9 +29,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal on a switch to Dynamo: records for the versions that it owns, and hints for the rest.
- * If a data type converts its content at the switch (`move`), all other owners get hints too, so that they need
- * not wait for anti-entropy.
+ * Builds a replica's journal when its service switches to Dynamo: it stores the keys that it owns, and keeps hints for
+ * the others. Content that the switch converts (`move`) is hinted to all other owners too, so that it spreads quickly.
  */
 export function inherit(
   self: ReplicaId,

@@ -21,7 +21,7 @@ export interface InspectedVersion {
 export interface InspectedAcceptor {
   readonly key: Key;
   readonly promised: Ballot;
-  /** The highest accepted proposal. `version` is null if it is empty. */
+  /** The highest accepted proposal. `version` is null if the proposal writes nothing. */
   readonly accepted: { readonly ballot: Ballot; readonly version: Value | null } | null;
   readonly committed: boolean;
 }
@@ -31,7 +31,7 @@ export interface InspectedProposer {
   readonly operation: OperationId;
   readonly ballot: Ballot;
   readonly round: PaxosRound['name'];
-  /** The answers that the round has and needs. */
+  /** Replies received in the current Paxos round, and the number needed. */
   readonly have: number;
   readonly need: number;
 }
@@ -45,7 +45,10 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
-  /** The acceptors with the highest promises, and the oldest proposers. Empty unless Paxos has run here. */
+  /**
+   * Paxos state for display: the keys with the highest promised ballots, and the oldest proposers. Empty if this
+   * replica has not run Paxos.
+   */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];

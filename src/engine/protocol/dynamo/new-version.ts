@@ -72,8 +72,7 @@ export function mergingVersion(
   const { state, config } = step;
   const base = joinVersions(read, stored(state, config, key) as MergingVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
-  // Merge in the content that the client has seen, which may not have reached this replica yet. The version vector
-  // need not list it, since it travels with this change.
+  // Merge in the state that the client has seen, which may not have reached this replica yet.
   const { shown } = request;
   const known = shown ? joining!(base.value, shown) : base.value;
   const at = {

@@ -1,7 +1,7 @@
 import type { Key, OperationId, ReplicaId, VersionId } from '../../model.ts';
 import type { Ballot } from './paxos/ballot.ts';
 
-/** A proposer's attempt at a client operation. */
+/** Fields shared by the events of one Paxos attempt at a client operation. */
 interface Attempt {
   readonly operation: OperationId;
   readonly key: Key;
@@ -9,12 +9,12 @@ interface Attempt {
 }
 
 export type PaxosNote =
-  /** `again` is true for every attempt but the first. */
+  /** A proposer started a Paxos prepare round. `again` is true for every attempt but the first. */
   | (Attempt & { readonly kind: 'paxos-prepared'; readonly again: boolean })
   | (Attempt & { readonly kind: 'paxos-promised'; readonly by: readonly ReplicaId[] })
   /** A promise reported an accepted proposal that is not known to be committed, so it is proposed again. */
   | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
-  /** An earlier attempt has already decided this operation. */
+  /** The proposer found that an earlier Paxos attempt had already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })
   /** The read round returned the version `read`, from which the proposal was computed. */
   | (Attempt & {

@@ -33,8 +33,7 @@ const isAnywhere = (required: Requirement): boolean =>
   required.some(({ region }) => region === null);
 
 export function fewestShared(write: Requirement, read: Requirement, copies: number): number {
-  // A quorum that is not tied to a region can avoid the other quorum's replicas until none are left, so the
-  // overlap is R + W - N.
+  // If either quorum may use replicas in any region, the guaranteed overlap is just R + W - N.
   if (isAnywhere(write) || isAnywhere(read))
     return Math.max(0, total(write) + total(read) - copies);
   return write.reduce((sum, { region, need, of }) => {

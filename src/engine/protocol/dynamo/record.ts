@@ -44,8 +44,8 @@ function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
 }
 
 /**
- * True if a coordinator must choose among remote replicas. Not so if every host stores the key and one reply is
- * enough.
+ * True if the coordinator picks the nearest remote replicas for some operations, instead of asking all of them or only
+ * itself.
  */
 function picksNearestReplicas(setup: ProtocolSetup): boolean {
   const { n, perRegion, readFanout, writeFanout, read, write, outside } =

@@ -7,7 +7,7 @@ import type { Micros, ReplicaId } from '../../model.ts';
 import { tracksStaleness, upToFor } from './staleness-bounds.ts';
 import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from './types.ts';
 
-/** Longer than any real round trip. */
+/** Sentinel round-trip time, longer than any real one. */
 const FAR: Micros = 1e15;
 export const NOT_HEARD: PeerRoute = { sentAt: null, heardAt: 0, roundTrip: FAR, spread: FAR };
 
@@ -29,7 +29,7 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer does not receive our messages, so rank it last.
+    // The peer does not receive our messages, so rank it as the farthest.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {
@@ -60,10 +60,7 @@ export function keepInOrder(state: DynamoState): void {
 const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
 const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/**
- * True if the ranking is still valid: no peer has a clearly longer round trip than a peer ranked equal to it or
- * behind it.
- */
+/** True if the peers are still ranked by distance: none is clearly slower than one ranked the same or farther. */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {

@@ -98,7 +98,10 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/** Staleness bounds need every host to store every key: owners would not learn of a non-owner's undelivered writes. */
+/**
+ * Rejects staleness bounds unless every host stores every key: otherwise a replica could not tell which writes it still
+ * lacks.
+ */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
   const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';

@@ -1,14 +1,9 @@
 /**
- * Staleness bounds for replies. Each heartbeat tells a peer the time up to which that peer has all of the sender's
- * writes; a replica's data is as old as the earliest such time. Hearing from any one peer is not enough, because
- * two replicas may be cut off together.
- *
- * Times are in the receiver's clock, echoed by heartbeats (round-trips.ts), so skew cannot make a reply look
- * fresher; only drift can.
- *
- * This requires every replica to store every key (settings-schema.ts) and never to lose an acknowledged write
- * (resolve-config.ts). The replica that created a version always tracks its delivery: if it passed that job on
- * between two heartbeats, neither replica would report the version as undelivered.
+ * Computes an upper bound on how stale a replica's data is. Each heartbeat tells its receiver the time up to which it
+ * has all of the sender's writes; the data is as old as the earliest such time over all peers. Times are in the
+ * receiver's clock (round-trips.ts), so clock skew cannot make a reply look fresher; only drift can. This requires that
+ * every replica stores every key, never loses an acknowledged write, and itself tracks the delivery of the writes that
+ * it created.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -64,7 +59,7 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
     (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
     steady,
   );
-  // A safe lower bound: the peer's clock showed at least `sentAt` when its heartbeat arrived.
+  // Convert `since` to the peer's clock, erring early: the peer's clock read at least `sentAt` at our time `heardAt`.
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 

@@ -80,7 +80,8 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
     state.changed = appended(state.changed, key);
     out.persist(appliedRecord(taken), config.commitLog === 'batch');
   }
-  // A retry through another coordinator may carry the same id with a different timestamp.
+  // The same write may arrive twice with different timestamps (a retry through another coordinator); that is not a
+  // conflict.
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(kept.vector, dropped.vector)) {
@@ -172,7 +173,7 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const context = state.contexts.get(key) ?? NO_HISTORY;
   const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
-  // The local vector entry is a timestamp, which must never be reused after a crash.
+  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is reused after a crash.
   state.lastStamp = Math.max(state.lastStamp, vector[state.self] ?? 0);
   state.remembered.add(version);
   return all === context;

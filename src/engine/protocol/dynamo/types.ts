@@ -61,8 +61,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * Who stamps writes. `coordinator`: its clock, raised above every stamp it holds for the key. `client`: the raw
-   * clock, with ties broken by client. Simplification: a client uses its replica's clock.
+   * Who timestamps writes. `coordinator`: its clock, raised above every timestamp it holds for the key. `client`: the
+   * raw clock, with ties broken by client. Simplification: a client uses its replica's clock.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, a coordinator stamps with its raw clock, as in Cassandra. */
@@ -119,7 +119,10 @@ export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
 export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
-  /** Causal history. LWW ignores it; it distinguishes a superseded write from a lost one. */
+  /**
+   * The version vector. Last-write-wins ignores it; it only shows whether an overwritten write was seen by its
+   * successor or lost.
+   */
   readonly vector: VersionVector;
   /** The value that an update or compare-and-set read, so that any holder can answer a retry. */
   readonly seen: Value | null;
@@ -136,7 +139,10 @@ export interface Hint {
 export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
-  /** By owner and client: the highest write id ever hinted. A higher id cannot be in `list`. */
+  /**
+   * By owner and client: the highest write id ever stored as a hint. A higher id must be new, so no duplicate check is
+   * needed.
+   */
   readonly latest: Map<ClientId, VersionId>[];
 }
 
@@ -332,7 +338,7 @@ export interface DynamoState {
   /** Each client's latest update declined here, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
-  /** Used only at the levels SERIAL and LOCAL_SERIAL. */
+  /** Paxos state, used only at the consistency levels SERIAL and LOCAL_SERIAL. */
   readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;

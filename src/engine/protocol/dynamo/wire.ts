@@ -59,7 +59,10 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/** Forwarded requests and their replies must not be duplicated, or "failed" could be wrong. */
+/**
+ * True for forwarded requests and their replies, which must not be duplicated: one copy could be refused while the
+ * other is applied.
+ */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 

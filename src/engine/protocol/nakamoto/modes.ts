@@ -1,6 +1,6 @@
 import type { ModePreset } from '../record.ts';
 
-/** The longest chain ignores the read and write levels. */
+/** The mode for Nakamoto (longest-chain) consensus, which ignores the read and write consistency levels. */
 export const NAKAMOTO_MODES = {
   'longest-chain': {
     protocol: 'nakamoto',

@@ -1,6 +1,7 @@
 /**
- * The longest chain, after section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008). Numbered
- * comments quote its steps. Proof of work is a timer with an exponential delay, and every miner is honest.
+ * Longest-chain consensus, following section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008).
+ * Numbered comments quote the paper's steps. Proof of work is a timer with an exponential delay, and every miner is
+ * honest.
  */
 import type {
   Branches,
@@ -31,7 +32,7 @@ import type { NakamotoMessage, NakamotoNote, NakamotoTimer } from './messages.ts
 export interface NakamotoConfig {
   readonly replicas: readonly ReplicaId[];
   readonly wallets: Wallets;
-  /** The mean time between blocks, of all replicas together and of this one. */
+  /** Mean time between blocks across the whole network. `ownInterval` is the mean for this replica alone. */
   readonly blockInterval: Micros;
   readonly ownInterval: Micros;
   readonly confirmations: number;
@@ -41,13 +42,13 @@ export interface NakamotoConfig {
 export interface NakamotoState {
   readonly self: ReplicaId;
   readonly config: NakamotoConfig;
-  /** Every block that it knows, on its chain or not. It knows the parent of each. */
+  /** Every block that this replica knows, on its chain or not. Each block's parent is also in the map. */
   readonly blocks: Map<BlockId, LedgerBlock>;
   /** The longest chain, by height. Its entries are never mutated. */
   readonly chain: Applied[];
-  /** The requests in that chain, each with its block's height and its result. */
+  /** The requests included in `chain`, each with its block's height and its result. */
   readonly included: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
-  /** The requests that wait for a block. */
+  /** Requests not yet included in a block of this replica's chain. */
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
@@ -77,11 +78,17 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
   for (const peer of config.replicas) if (peer !== self) out.send(peer, message);
 }
 
-/** 3. "Each node works on finding a difficult proof-of-work." It has no memory, so a new tip does not restart it. */
+/**
+ * Bitcoin paper, step 3: "Each node works on finding a difficult proof-of-work." Mining is memoryless, so a new tip
+ * need not restart the timer.
+ */
 const work = ({ config }: NakamotoState, out: Out<Types>): void =>
   out.setTimer('mine', 1, LIMITS.duration, config.ownInterval);
 
-/** 2. "Each node collects new transactions into a block", leaving out those whose money is already spent. */
+/**
+ * Bitcoin paper, step 2: "Each node collects new transactions into a block." Payments whose money is already spent are
+ * left out.
+ */
 function mine(state: NakamotoState, out: Out<Types>): void {
   const { wallets } = state.config;
   const tip = tipOf(state);
@@ -94,7 +101,7 @@ function mine(state: NakamotoState, out: Out<Types>): void {
   const block = { id, parent: tip.block.id, height, by: state.self, requests };
   out.note({ kind: 'block-mined', height, requests: requests.length });
   receive(state, [block], out);
-  // 4. "When a node finds a proof-of-work, it broadcasts the block to all nodes."
+  // Bitcoin paper, step 4: "When a node finds a proof-of-work, it broadcasts the block to all nodes."
   broadcast(state, { kind: 'blocks', blocks: [block] }, out);
 }
 
@@ -106,8 +113,9 @@ function store(state: NakamotoState, blocks: readonly LedgerBlock[]): void {
 }
 
 /**
- * "Nodes always consider the longest chain to be the correct one"; of two as long, the one received first. The
- * requests of the blocks that are left behind wait for a block again. Returns the number of those blocks.
+ * Switches to `tip` if its chain is longer: "Nodes always consider the longest chain to be the correct one." On a tie,
+ * the chain received first stays. Requests in discarded blocks return to the mempool. Returns the number of discarded
+ * blocks.
  */
 function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   const { chain, blocks, included, mempool, config } = state;
@@ -134,7 +142,10 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   return discarded.length;
 }
 
-/** The refusal of a request that is valid neither at the tip nor at the confirmed block; otherwise null. */
+/**
+ * Returns a refusal if the request is invalid both at the chain's tip and at the newest confirmed block; otherwise
+ * null.
+ */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
   const replyAt = ({ wallets: { cells } }: Applied): Reply => {
@@ -163,7 +174,10 @@ function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Ty
   if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
 
-/** Answers the requests that have enough confirmations, and drops those whose money the chain has spent. */
+/**
+ * Answers the requests that have enough confirmations, and drops those whose money another payment in the chain has
+ * spent.
+ */
 function settle(state: NakamotoState, out: Out<Types>): void {
   const confirmed = confirmedIn(state).block.height;
   for (const id of state.asked) {
@@ -178,7 +192,10 @@ function settle(state: NakamotoState, out: Out<Types>): void {
   }
 }
 
-/** 6. "Nodes express their acceptance of the block by working on creating the next block in the chain." */
+/**
+ * Bitcoin paper, step 6: "Nodes express their acceptance of the block by working on creating the next block in the
+ * chain."
+ */
 function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<Types>): void {
   const fresh = blocks.filter(({ id }) => !state.blocks.has(id));
   const tip = fresh.at(-1);
@@ -190,7 +207,7 @@ function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<
   settle(state, out);
 }
 
-/** "If a node does not receive a block, it will request it when it receives the next block." */
+/** Bitcoin paper: "If a node does not receive a block, it will request it when it receives the next block." */
 function askForBlocks({ chain }: NakamotoState, peer: ReplicaId, out: Out<Types>): void {
   const locator: BlockId[] = [];
   for (let back = 1; back < chain.length; back *= 2) locator.push(chain.at(-back)!.block.id);
@@ -233,7 +250,7 @@ function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
     return answer(state, id, reply, out);
   }
   if (!admit(state.mempool, request)) return answer(state, id, MEMPOOL_FULL, out);
-  // 1. "New transactions are broadcast to all nodes."
+  // Bitcoin paper, step 1: "New transactions are broadcast to all nodes."
   broadcast(state, { kind: 'transaction', request }, out);
 }
 
@@ -258,7 +275,9 @@ const CLASSES: Readonly<Record<NakamotoMessage['kind'], MessageClass>> = {
 const carries = (message: NakamotoMessage): OperationId[] =>
   message.kind === 'blocks' ? requestIdsIn(message.blocks) : [];
 
-/** The chain that a replica which is down will recover: that of the first of its highest blocks. */
+/**
+ * The chain that a crashed replica will recover from its journal. It ends at the highest block, the earliest on a tie.
+ */
 function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
   const blocks = new Map(
     journal.flatMap((record) => record.blocks).map((block) => [block.id, block]),
@@ -270,7 +289,8 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // The shorter chain may yet overtake the longer, so all rank alike: a payment is lost once no chain has it.
+  // Rank all chains equally, since a shorter one may still overtake. So a payment counts as lost only when no replica's
+  // chain has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),

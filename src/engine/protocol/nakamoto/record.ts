@@ -21,13 +21,13 @@ const CONFIRMATIONS_MAX = 1000;
 const BLOCK_INTERVAL_MIN = 100_000;
 
 const schema = v.strictObject({
-  /** The mean time between blocks, of all replicas together. */
+  /** Mean time between blocks across the whole network. */
   blockInterval: v.exactOptional(micros(BLOCK_INTERVAL_MIN, LIMITS.timer)),
-  /** A payment is answered once its block is this deep, counting that block. */
+  /** A payment is answered once its block has this many confirmations, counting the block itself. */
   confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
   /** Relative mining power by host; 1 for a host that is not listed. */
   hashPower: v.exactOptional(v.record(id, integer(1, LIMITS.weight))),
-  /** How often a replica announces its height. */
+  /** Interval at which a replica announces its chain's height to its peers. */
   heartbeat: v.exactOptional(timer),
 });
 type Settings = v.InferOutput<typeof schema>;
@@ -63,7 +63,7 @@ function blocksOf(state: NakamotoState): ReplicaBlocks {
 export interface NakamotoInspection extends ChainInspection {
   readonly protocol: 'nakamoto';
   readonly confirmed: number;
-  /** The number of blocks that it knows and that are not on its chain. */
+  /** Number of stale blocks: known to the replica but not on its chain. */
   readonly stale: number;
 }
 
@@ -73,7 +73,10 @@ function inspect(state: NakamotoState): NakamotoInspection {
   return { protocol: 'nakamoto', ...shown, confirmed, stale: others.length };
 }
 
-/** Two chains of one height wait for the next block. It takes longer than this many intervals once in a million. */
+/**
+ * How many mean block intervals to wait for the next block to break a tie between chains. Longer waits occur once in a
+ * million.
+ */
 const INTERVALS = 14;
 
 export const nakamoto = {

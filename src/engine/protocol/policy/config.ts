@@ -1,4 +1,4 @@
-/** Resolves a service's policy for one replica. */
+/** Resolves a service's policy (rules that react to load and silent peers) into one replica's configuration. */
 import { SECOND } from '../../model.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import { replicasOn } from '../record.ts';
@@ -10,7 +10,7 @@ const SILENT_AFTER: Micros = 300_000;
 export interface Rule {
   readonly load: number | undefined;
   readonly late: number | undefined;
-  /** Fits if at least `count` of `among` have not been heard for `after`. */
+  /** Matches if at least `count` of the replicas in `among` have been silent for `after`. */
   readonly silent:
     | { readonly count: number; readonly among: readonly ReplicaId[]; readonly after: Micros }
     | undefined;
@@ -19,13 +19,13 @@ export interface Rule {
 
 export interface PolicyConfig {
   readonly every: Micros;
-  /** The number of intervals of `every` over which signals are averaged. */
+  /** Length of the window over which load and late replies are averaged, in evaluation intervals (`every`). */
   readonly intervals: number;
   readonly hold: Micros;
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
   readonly rules: readonly Rule[];
-  /** Infinity if no replica's rules use `silent`. */
+  /** Interval between health checks; Infinity if no replica has a rule with a `silent` condition. */
   readonly healthCheckEvery: Micros;
   readonly watchesLate: boolean;
 }
@@ -33,7 +33,7 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/** A third of the shortest `silentAfter`, so that a reachable replica is always heard in time. */
+/** A third of the shortest `silentAfter`, so that a reachable replica is never mistaken for a silent one. */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

@@ -1,10 +1,13 @@
-/** What a replica knows of its own load and of its peers. Its only inputs are the replica's messages and clock. */
+/**
+ * Tracks a replica's load and its peers' responsiveness for policy rules, using only the replica's own messages and
+ * clock.
+ */
 import { SECOND } from '../../model.ts';
 import type { Micros, OperationId, ReplicaId } from '../../model.ts';
 import type { PolicyConfig, Rule } from './config.ts';
 import type { Signals } from './notes.ts';
 
-/** Counts between two evaluations. `timely` and `late` count requests to other replicas. */
+/** Counters for one interval between rule evaluations. `timely` and `late` count requests to other replicas. */
 interface Interval {
   readonly since: Micros;
   requests: number;
@@ -12,18 +15,18 @@ interface Interval {
   late: number;
 }
 
-/** All times are by the replica's monotonic clock. */
+/** A replica's load and peer statistics. All times are by its monotonic clock. */
 export interface Monitor {
-  /** The intervals of the window, oldest first. Only the last one still changes. */
+  /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** By peer: when it was last heard, and when it was sent each request that awaits a reply. */
+  /** By peer: when its last message arrived. `awaited` holds the send time of each request it has yet to answer. */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }
 
 const intervalFrom = (since: Micros): Interval => ({ since, requests: 0, timely: 0, late: 0 });
 
-/** A replica that has just started takes every peer to have been heard. */
+/** Creates the monitor of a starting replica, which treats every peer as just heard from. */
 export const startMonitor = (replicas: number, now: Micros): Monitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),
@@ -78,7 +81,7 @@ function closeInterval(
   return { load, late };
 }
 
-/** Returns the first rule that fits, if any, and the signals on which that choice rests. */
+/** Returns the first policy rule whose conditions match, if any, and the measurements behind that choice. */
 export function chooseRule(
   monitor: Monitor,
   config: PolicyConfig,

@@ -1,14 +1,14 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/** What a replica saw when it evaluated its rules. A signal that none of them uses is absent. */
+/** The measurements with which a replica evaluated its policy rules. Those that no rule uses are absent. */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;
   readonly silent?: readonly ReplicaId[];
 }
 
-/** A rule's name and actions. */
+/** The name and actions of the policy rule that is active at a replica. */
 export interface RuleInForce {
   readonly id: string;
   readonly read?: ConsistencyLevelName | number;
@@ -19,14 +19,14 @@ export interface RuleInForce {
   readonly delay?: Micros;
 }
 
-/** Another rule has come into force at a replica. With `rule` null, the service's own settings apply again. */
+/** Event: a replica's active policy rule changed. If `rule` is null, the service's own settings apply again. */
 export interface PolicyNote {
   readonly kind: 'policy-changed';
   readonly rule: RuleInForce | null;
   readonly seen: Signals;
 }
 
-/** Sent to a replica to which the protocol has sent nothing lately, so that silence means a fault. */
+/** Sent to a peer to which the protocol has sent nothing recently, so that the peer can treat silence as a fault. */
 export interface HealthCheck {
   readonly kind: 'health-check';
 }

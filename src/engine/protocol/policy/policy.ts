@@ -1,7 +1,7 @@
 /**
- * Wraps any protocol with a policy: each replica evaluates the rules by itself, and the first that fits is in
- * force. The wrapper is part of the replica's state machine, so it sees no more than the protocol does. Its state
- * is not persisted: a replica that restarts begins with no rule in force.
+ * Wraps any protocol with a policy: each replica evaluates the rules independently and applies the first that matches.
+ * The wrapper is part of the replica's state machine, so it sees no more than the protocol does. Its state is not
+ * persisted, so a restarted replica has no active rule.
  */
 import type { Input, Micros, Out, Protocol, ProtocolTypes, ReplicaId } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -34,11 +34,11 @@ const REFUSAL = { outcome: 'failed', why: 'policy', answeredBy: [] } as const;
 
 const isHealthCheck = ({ kind }: Message): boolean => kind === HEALTH_CHECK.kind;
 
-/** The rule in force at a replica; null if there is none, or if the replica is down. */
+/** A replica's active policy rule; null if there is none or the replica is down. */
 export const ruleOf = (state: object | undefined): RuleInForce | null =>
   state && 'policy' in state ? (state as State).policy.rule : null;
 
-/** The protocol's description of its messages, extended to health checks. Like heartbeats, they bypass the queue. */
+/** Extends the protocol's message metadata to cover health checks, which bypass the host's queue like heartbeats. */
 function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {
   return {
     ...inner,
@@ -57,7 +57,7 @@ function sendHealthChecks({ contacted }: PolicyState, config: PolicyConfig, out:
   out.setTimer('health-check', config.healthCheckEvery, config.healthCheckEvery);
 }
 
-/** Evaluates the rules. Returns true if another rule has come into force. */
+/** Evaluates the policy rules. Returns true if the active rule changed. */
 function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: Effects): boolean {
   out.setTimer('policy', config.every, config.every);
   const chosen = chooseRule(policy.monitor, config, now);
@@ -70,7 +70,9 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
   return true;
 }
 
-/** What an operator would send to the protocol for the rule that has just come into force, if anything. */
+/**
+ * The membership change or takeover that a newly active rule requests, if any, in the form that an operator would send.
+ */
 function commandFor(
   protocol: Protocol<ProtocolTypes>,
   state: State,
@@ -84,7 +86,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // A leader that goes on without the others stays in office, and yields to any of them that takes over.
+  // This replica already leads, so it changes the members at once. `order: 0` is the lowest priority, so any other
+  // replica's takeover wins.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
@@ -101,7 +104,7 @@ export function createPolicyWrapper(
     return kind === 'request' || kind === 'copy';
   };
 
-  // The protocol may cache by its configuration's identity, so each rule keeps one object.
+  // One cached configuration object per rule, because the protocol may cache by its configuration's identity.
   const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
   const configUnder = (rule: RuleInForce | null, from: object): object => {
     if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;

@@ -1,4 +1,4 @@
-/** A service's policy as a scenario writes it. README.md describes each field. */
+/** The format of a service's policy in a scenario. README.md describes each field. */
 import * as v from 'valibot';
 import type { Micros } from '../../model.ts';
 import {
@@ -14,13 +14,15 @@ import type { ConsistencyLevelName } from '../../validation/level.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import type { Same } from '../../validation/same-type.ts';
 
-/** Each field is a lower bound, and all must hold. */
+/** When a policy rule matches. Each field is a minimum, and all must be met. */
 export interface RuleCondition {
-  /** Client requests a second that reach this replica. */
+  /** Client requests per second that reach this replica. */
   load?: number;
-  /** The share of its requests to other replicas that had no reply within `lateAfter`. */
+  /** Fraction of this replica's requests to other replicas that got no reply within `lateAfter`. */
   late?: number;
-  /** Replicas that it has not heard for `silentAfter`: any so many, or all of those on these hosts. */
+  /**
+   * Peers that have been silent for `silentAfter`: either a minimum count, or a list of hosts that must all be silent.
+   */
   silent?: number | string[];
   silentAfter?: Micros;
 }
@@ -30,15 +32,18 @@ export interface PolicyRule {
   off?: boolean;
   /** The hosts whose replicas follow the rule. Default: all. */
   hosts?: string[];
-  /** Absent: the rule always fits. */
+  /** The rule's condition. If absent, the rule always matches. */
   when?: RuleCondition;
   read?: ConsistencyLevelName | number;
   write?: ConsistencyLevelName | number;
-  /** Refuses every client request while the rule is in force. */
+  /** If set, the replica refuses every client request while the rule is active. */
   refuse?: true;
-  /** Asks for these voters when the rule comes into force, as the intervention `members` does. */
+  /** When the rule becomes active, requests a membership change to these voters, like the `members` intervention. */
   members?: string[];
-  /** Takes over when the rule comes into force, with `members` or alone, and serves after `delay`. */
+  /**
+   * When the rule becomes active, the replica forces itself to be leader, of `members` or alone, and serves requests
+   * after `delay`.
+   */
   takeover?: true;
   delay?: Micros;
 }
@@ -49,14 +54,14 @@ export interface PolicySettings {
   every?: Micros;
   /** The time over which `load` and `late` are averaged. */
   window?: Micros;
-  /** The least time between two changes at a replica. */
+  /** Minimum time between two changes of a replica's active rule. */
   hold?: Micros;
   lateAfter?: Micros;
   rules: PolicyRule[];
 }
 
 const optional = v.exactOptional;
-/** Lower and upper bounds keep the number of timers, health checks and stored intervals small. */
+/** Schema for a policy's durations. Its bounds keep the numbers of timers, health checks and stored intervals small. */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);
 

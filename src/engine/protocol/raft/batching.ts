@@ -7,10 +7,7 @@ import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/**
- * Offset added to a client index to make operation ids for batch commands. It lies above the range used for call
- * results (see outbound-calls.ts).
- */
+/** Offset added to a client index to form the operation ids of batch commands, so that they collide with no other ids. */
 const BATCHES = 4 * CALLERS;
 
 /** Builds a batch request. Its id derives from `first`, the oldest waiting change. */

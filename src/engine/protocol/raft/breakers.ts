@@ -36,7 +36,9 @@ export function breakerStateOf(
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/** The breaker's state as of its last change. It stays `open` after the pause until a trial is admitted. */
+/**
+ * The circuit breaker's stored state. It remains `open` after its pause has elapsed, until a trial request is admitted.
+ */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
@@ -49,8 +51,8 @@ export interface AdmissionRequest {
 }
 
 /**
- * Returns the updated breakers if the request is admitted, else null. A half-open breaker admits one trial request
- * at a time: `isUnderWay` tells whether the previous trial may still get a reply or time out.
+ * Returns the updated circuit breakers if they admit the request, else null. A half-open breaker admits one trial
+ * request at a time; `isUnderWay` tells whether the last is still pending.
  */
 export function admitThroughBreakers(
   breakers: Breakers,
@@ -67,7 +69,7 @@ export function admitThroughBreakers(
     isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
-  // Admit no other request for another pause, unless the trial gets a reply.
+  // Until the trial request gets a reply, admit no other request for another `pause`.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
   );

@@ -1,8 +1,7 @@
 /**
- * Wraps Raft for a service that calls other services. Pending calls derive from the applied state alone: the
- * leader makes and retries them, and a new leader repeats them at once with the same ids. Replies and timeouts
- * both go through the log, or two leaders could make conflicting calls. The client gets its reply once the applied
- * state has the outcome.
+ * Wraps Raft for a service that calls other services. The replicated state determines which calls are pending, so a new
+ * leader can repeat them with the same ids. Replies and timeouts go through the log too, so that all leaders agree on
+ * each call's outcome.
  */
 import type { KindOf, Returned } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';

@@ -79,8 +79,7 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // Heartbeat rounds are identified by the leader's clock, which has an arbitrary origin, so start every round
-  // field at `now` rather than 0.
+  // A heartbeat round's id is a clock reading, which need not be near 0, so initialise the round fields to `now`.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),

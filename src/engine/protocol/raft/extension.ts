@@ -23,7 +23,7 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     if (message.kind !== 'forward' || !isDraining(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (input.kind === 'timeout') {
-    // `ship` runs at the end of every step.
+    // The `ship` timer only needs to trigger a step: every step ends by sending learners the entries that are due.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     open(state, context);
   } else if (input.kind === 'invoke') {
@@ -43,7 +43,7 @@ export const raftExtension: Extension = {
     answerOwnReads(state, context);
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // A leader that has been removed stays in office until it has handed over.
+    // A leader that was removed from the voters keeps leading until its leadership transfer is done.
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },

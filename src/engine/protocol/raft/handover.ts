@@ -8,15 +8,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Factor that scales to below 1 the timestamps of pre-switch versions that never reached the Raft log, so that
- * they order before all logged versions. A power of two loses no precision.
+ * At a mode switch, scales the timestamps of versions that never reached the Raft log to below 1, so that they lose to
+ * all logged versions. A power of two loses no precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Returns the versions to hand to the next protocol at a mode switch: the result of applying the whole log,
- * including entries not known to be committed. Their timestamp is (term, index), which orders below every clock
- * timestamp.
+ * Returns the versions to hand to the next protocol at a mode switch: the result of applying the whole log, even
+ * uncommitted entries. They are stamped (term, index), so any later write's clock timestamp wins.
  */
 export function exportVersions(
   state: RaftState,
@@ -44,8 +43,7 @@ export function exportVersions(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // The timestamp below needs the entry's term. A compacted entry's term is unknown, so use its upper bound: the
-    // term of the first retained entry.
+    // If the entry was compacted, its term is unknown, so stamp it with the term of the first retained entry.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,
@@ -67,7 +65,10 @@ export function exportVersions(
   return [...versions, ...unmerged.map(aged)];
 }
 
-/** For a CRDT, joins the logged value with the replica's own version that never reached the log. */
+/**
+ * For a CRDT at a mode switch: merges the value from the Raft log with this replica's earlier changes that never
+ * reached the log.
+ */
 function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,

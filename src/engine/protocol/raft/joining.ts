@@ -1,8 +1,7 @@
 /**
  * Raft for a service that has just switched to it from another protocol. Each replica starts with an empty log and
- * submits its pre-switch versions to the leader as one entry, keeping them while no leader is reachable. The
- * leader starts serving requests once a majority has submitted and the other reachable replicas have had time to
- * do so.
+ * sends its existing data to the leader as one entry. The leader serves requests once a majority has done so and the
+ * other reachable replicas have had time to.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -42,8 +41,8 @@ export interface JoiningState extends RaftState {
 }
 
 /**
- * The commands that merge pre-switch data and open the service use negative client ids. That gives each its own
- * session, so a duplicate is applied only once.
+ * Pseudo client id of the command that opens the service after a switch to Raft. It lets client sessions deduplicate
+ * that command.
  */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
@@ -59,10 +58,7 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
 
 export const isJoining = (state: object): state is JoiningState => 'brings' in state;
 
-/**
- * True once this replica has applied the log entry that holds its own pre-switch versions. Until then it reports
- * those versions as its data.
- */
+/** True once the data that this replica held before the switch to Raft has been committed and applied. */
 export const hasJoined = ({ sessions, self }: RaftState): boolean => sessions.has(joinerOf(self));
 
 function submitVersions(state: JoiningState, context: RaftContext): void {
@@ -138,7 +134,8 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Report pre-switch versions that are not in the log yet as hints that this replica holds for itself.
+    // Report data from before the switch to Raft that is not in the log yet as hints that this replica holds for
+    // itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

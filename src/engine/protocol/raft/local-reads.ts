@@ -1,11 +1,9 @@
 /**
- * Wraps Raft so that a replica answers a read from its own state only if that is recent enough.
- *
- * Age needs no synchronized clocks. A follower puts its monotonic time on each acknowledgement. Once a majority has
- * confirmed a later heartbeat round, the leader returns that time with its commit index: every write acknowledged
- * before that time is at or below that index. A replica's age is the time since the newest mark that it has applied.
- *
- * For sessions, each reply carries the log position that it reflects, and the client sends the highest one back.
+ * Wraps Raft so that a replica answers a read from local state only if that state is recent enough. No synchronized
+ * clocks are needed: a follower sends the leader its clock time, and after the next confirmed heartbeat round the
+ * leader returns it with the commit index (a `FreshnessMark`). Once the follower has applied that index, it has every
+ * write acknowledged before that time. For session guarantees, replies carry their log position and the client sends
+ * the highest one back.
  */
 import { isBefore } from '../../model.ts';
 import type { LogPosition, Micros, Out, Protocol, ReplicaId, Reply, Request } from '../../model.ts';
@@ -17,9 +15,12 @@ import type { LeaderState, RaftState, RaftTypes } from './state.ts';
 
 type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
 
-/** What the leader knows of a follower's clock. */
+/** The leader's record of the clock times that a follower has reported, used to bound its staleness. */
 interface FollowerClock {
-  /** A time of the follower that waits for a confirmed round, and when the leader received it. */
+  /**
+   * A clock time that the follower reported. The leader may vouch for it only after a majority confirms a heartbeat
+   * round begun after `receivedAt`.
+   */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
   readonly mark: FreshnessMark | null;
@@ -36,13 +37,13 @@ const UNHEARD: FollowerClock = { waiting: null, confirmed: -Infinity, mark: null
 export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
   age === true || maxAge !== undefined;
 
-/** Infinity until the replica has applied a mark. */
+/** Upper bound on the staleness of the replica's data; Infinity until it has applied a `FreshnessMark`. */
 export const ageOf = (state: object, now: Micros): Micros =>
   Math.max(0, now - (state as AgedState).freshAt);
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
-/** The leader's state, once it has committed an entry of its term and so knows all earlier commits. */
+/** The leader's state if it has committed an entry in its term, and so knows all earlier commits; otherwise null. */
 const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
   role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
 
@@ -51,7 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // Between two shipments a learner keeps the last mark that it can reach.
+  // Send a new freshness mark only if the receiver can reach its commit index now; a learner that gets entries
+  // periodically may not.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -80,7 +82,10 @@ export function createLocalReadsRaft(
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
     ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
 
-  /** `age` is that of a read answered in this step. */
+  /**
+   * Wraps `out` to add staleness data to replies and messages. `age` is the staleness bound for a read answered in this
+   * step.
+   */
   function effects(
     state: AgedState,
     now: Micros,
@@ -88,7 +93,7 @@ export function createLocalReadsRaft(
     out: Out<RaftTypes>,
   ): Out<RaftTypes> {
     const completed = (reply: Reply): Reply => {
-      // Leave a refusal, and a reply that another replica made, as it is.
+      // Pass refusals, and replies relayed from another replica, through unchanged.
       if (reply.answeredBy[0] !== state.self) return reply;
       const isRead = reply.outcome === 'ok' && reply.seen && reply.data === undefined;
       return {

@@ -55,9 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies, so that silent
- * learners cannot make it step down. Single-replica services are excluded, so that existing share links replay
- * unchanged.
+ * If the leader is the only voter, confirms its heartbeat rounds at once, so that silent learners cannot make it step
+ * down. Skipped for single-replica services, to keep their saved runs reproducible.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -95,8 +94,8 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip a membership request that is older than the current configuration or already fulfilled. Do not clear it:
-  // this leader may have been deposed without knowing, so it may only seem fulfilled.
+  // Skip a membership request that is outdated or already fulfilled, but keep it: if this leader is stale, it may only
+  // seem fulfilled.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // Fix for the known bug in dissertation 4.1, where two leaders make changes unaware of each other: a leader must
   // first commit an entry in its own term.

@@ -37,8 +37,8 @@ export interface Merging {
   brought: readonly ReplicaId[];
   open: boolean;
   /**
-   * By key: the winning pre-switch version, kept until the log overwrites the key. For a CRDT, it tracks all
-   * merged changes.
+   * By key: the newest version that replicas brought from before the switch to Raft. For a CRDT, it tracks all merged
+   * changes.
    */
   readonly merged: Map<Key, HeldVersion>;
 }

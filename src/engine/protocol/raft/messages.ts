@@ -40,17 +40,23 @@ export interface Snapshot {
   readonly machine: unknown;
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
   readonly epoch: number;
-  /** For the measures only: each entry's client operation or 0, in chunks that later snapshots share. */
+  /**
+   * The client operation id of each compacted log entry (0 if none), in chunks shared between snapshots. Used only by
+   * metrics.
+   */
   readonly operations: readonly (readonly OperationId[])[];
 }
 
-/** Every write acknowledged before `time`, on the receiver's monotonic clock, is at or below `index`. */
+/**
+ * Staleness bound: every write acknowledged before `time` (on the receiver's monotonic clock) is at or below log
+ * `index`.
+ */
 export interface FreshnessMark {
   readonly time: Micros;
   readonly index: number;
 }
 
-/** A message with its sender's epoch, which is absent until a takeover. */
+/** A Raft message plus its sender's epoch, which identifies the last forced takeover and is absent before any. */
 export type RaftMessage = RaftPayload & { readonly epoch?: number };
 
 /** A Raft message. `serves` is the client operation that caused it (0 if none); Raft's logic ignores it. */
@@ -60,7 +66,7 @@ type RaftPayload =
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** Set if the leader asked for this election, so that a voter must not wait for it to fall silent. */
+      /** Set for a leadership transfer: voters may then vote even though they still hear from the current leader. */
       readonly transfer?: true;
     }
   /** Tells the target of a leadership transfer to start an election. */
@@ -72,10 +78,7 @@ type RaftPayload =
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /**
-       * 0 for a real pre-vote. Otherwise the message only probes which peers are reachable, on behalf of a client,
-       * and this is the probe's number.
-       */
+      /** 0 for a real pre-vote. Otherwise the number of a probe: a pre-vote sent only to count the reachable peers. */
       readonly round: number;
       readonly serves: OperationId;
     }
@@ -116,7 +119,7 @@ type RaftPayload =
        * heartbeat (`beat`).
        */
       readonly copied: boolean;
-      /** The sender's monotonic time, if reads state their age (local-reads.ts). */
+      /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
       readonly time?: Micros;
       readonly serves: OperationId;
     }
@@ -127,7 +130,7 @@ type RaftPayload =
       readonly round: number;
       readonly snapshot: Snapshot;
       readonly ids: readonly VersionId[];
-      /** Set if it is sent to bring the receiver into the sender's epoch. */
+      /** Set if the snapshot tells the receiver to abandon its log and join the sender's, after a forced takeover. */
       readonly invitation?: true;
       readonly serves: OperationId;
     }
@@ -193,9 +196,9 @@ export type RaftNote =
       readonly joint: boolean;
     }
   | { readonly kind: 'transfer'; readonly step: 'began' | 'aborted'; readonly to: ReplicaId }
-  /** A takeover committed this replica's log up to `index`, and made `members` the voters. */
+  /** This replica forced a takeover: it committed its own log up to `index` and made `members` the voters. */
   | { readonly kind: 'took-over'; readonly index: number; readonly members: readonly ReplicaId[] }
-  /** This replica replaced its state with a snapshot of a later epoch. */
+  /** After another replica's forced takeover, this replica replaced its state with a snapshot from that later epoch. */
   | { readonly kind: 'rejoined'; readonly from: ReplicaId; readonly index: number }
   | { readonly kind: 'committed'; readonly index: number }
   | {

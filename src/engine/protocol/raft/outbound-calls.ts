@@ -76,8 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment has moved to another stage with the same call: restart the call's retry delays and timeout,
-      // but keep counting attempts.
+      // The payment's new stage makes the same call, so restart its backoff and timeout, but keep counting attempts.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -103,8 +102,8 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // Step back in the list of retry delays, so that a retry after a refusal does not use one up. Clamp at 0, as
-  // several attempts may be refused at once.
+  // A retry after a refusal should not lengthen the backoff, so undo one step of it. Clamp at 0, as several attempts
+  // may be refused at once.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

@@ -43,7 +43,7 @@ export const runningRaft = (
     configs: replicaConfigs(setup),
     syncInterval: 0,
   }),
-  // The cast is safe: `inside` is only called with the state of Raft replicas.
+  // The type cast is safe: `inside` is only called with the state of Raft replicas.
   inside: (state) => inspectRaft(state as Parameters<typeof inspectRaft>[0]),
   keepers: ({ hosts }) => [...hosts.keys()],
   deciders: (setup) => resolveRaftConfig(setup).voters,

@@ -19,7 +19,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /** Raft's refusal, with the term and leader known at the time. Absent while the request is being served. */
+  /** Set while the request waits in the queue: Raft's refusal, and the term and leader at that time. */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;
@@ -78,8 +78,7 @@ function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] 
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, until, queued }] of open) {
-    // Forget a request that is past its deadline and not queued: its reply was lost, or will go straight to the
-    // client.
+    // Stop tracking a request that is past its deadline and no longer in the queue.
     if (!queued && until <= now) open.delete(id);
     if (queued?.reply.outcome !== 'failed' || until <= now) continue;
     if (queued.term === term && queued.leader === leader) continue;

@@ -68,7 +68,8 @@ function onStarted(state: RaftState, context: RaftContext): void {
     context.out.persist({ kind: 'entries', from: 0, entries: state.log.entries.slice() });
     if (context.config.past) return resumeElectionTimer(context, context.config.past.elapsed);
   } else {
-    // Assume that this replica acknowledged a leader just before it crashed.
+    // After a restart, assume a leader was just acknowledged, so that this replica cannot vote while that leader's
+    // lease may be valid.
     state.heardAt = context.now;
   }
   resetElectionTimer(context);
@@ -184,7 +185,7 @@ export function createRaft<S extends object>(
   replicated: StateMachine<S>,
   extension: Extension | null = null,
 ): Protocol<RaftTypes> {
-  // The cast is safe: Raft only ever gives the state machine a state that the machine itself created.
+  // The type cast is safe: Raft only ever passes the state machine a state that the machine itself created.
   const machine = replicated as unknown as StateMachine;
   return {
     name: 'raft',

@@ -16,7 +16,8 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // A learner with a pace would have to wait for its next shipment.
+  // Do not delegate the read to a learner that gets entries only periodically: it would have to wait for its next
+  // batch.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

@@ -21,7 +21,7 @@ export function firstOperation(entries: readonly RaftEntry[]): OperationId {
 const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
-/** The last index that may be sent to a replica now. */
+/** The highest log index that may be sent to a replica now. */
 export const sendable = ({ log }: RaftState, { pace }: ReplicationProgress): number =>
   pace ? pace.upTo : lastIndex(log);
 
@@ -40,7 +40,8 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // A learner that waits for a snapshot gets heartbeats that refer to entry 0, on which all logs agree.
+  // If the entries that the receiver needs are compacted, send a heartbeat that refers to entry 0, which every log
+  // matches.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -117,7 +118,10 @@ export function appendToLog(
 const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
-/** The highest value reached by a majority of every voter group; at least `known`. */
+/**
+ * The highest `valueOf` (match index or acknowledged heartbeat round) that a majority of every voter group has reached;
+ * at least `known`.
+ */
 function reachedByMajority(
   state: RaftState,
   lead: LeaderState,

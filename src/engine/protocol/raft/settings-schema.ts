@@ -41,15 +41,15 @@ export interface RaftScenarioSettings {
    * `local`: any replica replies at once, possibly stale, like etcd's serializable reads.
    */
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
-  /** With local reads: answers state a bound on their staleness. */
+  /** With local reads: if true, replies include an upper bound on their staleness. */
   age?: boolean;
   /** With local reads: a replica answers only if its data is at most this old. Implies `age`. */
   maxAge?: Micros;
-  /** With local reads: read-your-writes and monotonic reads. */
+  /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
-  /** What a replica does with a read that `maxAge` or `session` does not let it answer. Default: `forward`. */
+  /** Whether a replica too stale for `maxAge` or `session` forwards the read to the leader (default) or refuses it. */
   whenStale?: 'forward' | 'refuse';
-  /** By host: the interval at which it gets entries while it is a learner. Default: 0, at once. */
+  /** By host: the interval at which log entries are sent to it while it is a learner. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
   /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number; // Default: 10,000 (1%).

@@ -69,14 +69,14 @@ export interface RaftConfig {
   /** How long after a majority-acknowledged heartbeat round no other leader can be elected; 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
-  /** By replica: the interval at which it gets entries while it is a learner; 0 means at once. */
+  /** By replica: the interval at which log entries are sent to it while it is a learner; 0 means immediately. */
   readonly shipEvery?: readonly Micros[];
   /** Circuit breaker for calls to other services. Absent means none. */
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;
 }
 
-/** As in etcd. Ten clients do not write this many entries in an hour. */
+/** Default number of applied entries before a snapshot, as in etcd. Ten clients write fewer in an hour. */
 const SNAPSHOT_AFTER = 100_000;
 
 /** Default drift bound in µs per second: 1%, a hundred times that of a quartz clock. */

@@ -1,6 +1,6 @@
 /**
- * Log shipping at a pace. A learner with an interval gets the committed entries at each multiple of it on the leader's
- * clock, and only heartbeats in between. A replica that votes, or is about to, gets every entry at once.
+ * Periodic log shipping. A learner with a `shipEvery` interval gets the committed entries at each multiple of it on the
+ * leader's clock, and only heartbeats in between. Voters, and learners about to be promoted, get every entry at once.
  */
 import type { ReplicaId } from '../../model.ts';
 import { sendAppend } from './replicate.ts';

@@ -16,7 +16,10 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
-/** The operation of each entry up to `index`. Chunks merge like a binary counter, so few ids are ever copied. */
+/**
+ * The client operation id of each log entry up to `index`. Stored in chunks, so that successive snapshots share most of
+ * them.
+ */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,

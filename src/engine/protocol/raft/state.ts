@@ -36,7 +36,7 @@ export interface ReplicationProgress {
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
-  /** For a learner with a pace: the last index that may be sent, and when more follows (shipping.ts). */
+  /** For a learner sent the log at intervals: the last index it may get now, and the next send time. */
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
@@ -45,9 +45,9 @@ export interface Transfer extends MembershipRequest {
   readonly to: ReplicaId;
   /** The heartbeat round that the target must acknowledge first. */
   readonly round: Round;
-  /** Waits for the target to answer, then for the change of voters, then for pending requests. */
+  /** The transfer waits for the target's reply, then for the voter change, then for pending requests. */
   readonly phase: 'checking' | 'voters' | 'draining';
-  /** When this phase is given up. */
+  /** Deadline of the current phase, after which the transfer is aborted. */
   readonly until: Micros;
 }
 
@@ -94,7 +94,7 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the index to apply before serving it (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set if the request stays open when `to` hands over its leadership. */
+  /** Set during a leadership transfer: keep waiting for the old leader's reply to this forwarded request. */
   readonly outlastsLeader?: true;
 }
 
@@ -110,9 +110,9 @@ export interface RaftState {
   wanted: MembershipRequest | null;
   /** Identifies the takeover from which this log descends; 0 if there was none (takeover.ts). */
   epoch: number;
-  /** True between a takeover with a delay and taking office. */
+  /** True while a delayed forced takeover waits to make this replica leader. */
   opening: boolean;
-  /** When each replica of an earlier epoch was last sent a snapshot. */
+  /** When each replica that missed the latest forced takeover (`epoch`) was last sent a snapshot. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operations in the last snapshot. */
   compacted: Snapshot['operations'];
@@ -150,7 +150,7 @@ export interface RaftTypes {
 
 /** Hooks for Raft features that few runs need (extension.ts), so that the page can lazy-load them. */
 export interface Extension {
-  /** Returns the `out` for a step. */
+  /** Returns the effect sink (`out`) for Raft to use while it handles `input`, possibly wrapped. */
   out(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
   /** Returns true if it has processed the input, so that Raft must not. */
   handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;

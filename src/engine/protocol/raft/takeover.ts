@@ -82,7 +82,8 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // Keep the machine itself: a wrapper has yet to see which keys have just changed.
+  // `install` replaces the state machine's state. Keep the old object, whose list of changed keys has not been read
+  // yet.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -98,7 +99,9 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   } else open(state, context);
 }
 
-/** Takes office without an election. This is safe within the epoch, which no other replica has joined yet. */
+/**
+ * Makes this replica leader after its forced takeover. No election is needed, since it is still alone in the new epoch.
+ */
 export function open(state: RaftState, context: RaftContext): void {
   state.opening = false;
   state.term++;
@@ -122,7 +125,7 @@ function join(
   resetElectionTimer(context);
 }
 
-/** Sends this epoch's state to a replica of an earlier one, at most once per heartbeat. */
+/** After a forced takeover, sends a snapshot to a replica that missed it, at most once per heartbeat. */
 function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   const { config, now, out } = context;
   if (state.opening || now - (state.invitedAt[to] ?? -Infinity) < config.heartbeat) return;
@@ -133,7 +136,10 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
 }
 
-/** Handles a message of another epoch. Returns false if Raft should process the message. */
+/**
+ * Handles a message whose sender and receiver disagree on the latest forced takeover (epoch). Returns false if Raft
+ * should process it as usual.
+ */
 export function crossesEpochs(
   state: RaftState,
   context: RaftContext,
@@ -147,11 +153,12 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Any replica may send an invitation, so it says nothing about who leads.
+    // A snapshot sent after a forced takeover may come from a non-leader, so do not let Raft treat its sender as the
+    // leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;
-  // The rejection shows the sender this replica's epoch, and is answered with an invitation.
+  // Reject the message. Its sender then sees this replica's older epoch and replies with a snapshot.
   context.out.send(from, {
     kind: 'append-entries-reply',
     term: state.term,

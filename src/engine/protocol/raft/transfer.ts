@@ -11,7 +11,7 @@ import { learnLeader } from './requests.ts';
 import { loseLeader, stepDown } from './roles.ts';
 import type { LeaderState, RaftContext, RaftState, RaftTypes, Transfer } from './state.ts';
 
-/** Without `members`, a learner takes the leader's place among the voters. */
+/** Starts a leadership transfer. Without `members`, a non-voting target replaces the leader as a voter. */
 export function beginTransfer(
   state: RaftState,
   context: RaftContext,
@@ -33,12 +33,12 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
-  // Serve the requests that were held meanwhile.
+  // The transfer was aborted, so serve the client requests that were queued during it.
   state.leader = null;
   learnLeader(state, context, state.self);
 }
 
-/** The transfer in its next phase, if its present phase is over. */
+/** Returns the leadership transfer in its next phase, if the current phase is complete. */
 function advanced(
   state: RaftState,
   lead: LeaderState,
@@ -49,7 +49,7 @@ function advanced(
   const { groups, index } = state.configuration;
   const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
   if (phase === 'checking') {
-    // Nothing changes until the target and all new voters have answered, so that an absent one does no harm.
+    // Change nothing until the target and all new voters reply, so an unreachable one does no harm.
     const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
     const isReady = (id: ReplicaId): boolean =>
       lead.progress[id]!.acked >= round && isNear(state, lead, id);
@@ -88,7 +88,10 @@ export function holdForSuccessor(
   if (held.size === 1) out.setTimer('gather', config.gather, config.gather);
 }
 
-/** Keeps waiting for the old leader, which in a transfer answers or returns every forwarded request. */
+/**
+ * Keeps waiting for requests forwarded to the old leader during a leadership transfer: it will answer each or send it
+ * back.
+ */
 export function keepForwarded({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });
 }

@@ -50,7 +50,10 @@ export function refusal(message: RaftMessage): RaftMessage | null {
   return { kind: 'forward-reply', id: message.request.id, reply };
 }
 
-/** Forwarded requests and their replies must not be duplicated, or "failed" could be wrong. */
+/**
+ * True for messages that must not be duplicated: one copy of a forwarded request could be refused while the other is
+ * applied.
+ */
 export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 

@@ -1,4 +1,4 @@
-/** What the protocols that order requests in blocks have in common: the wallets after a chain of them. */
+/** Code shared by the blockchain protocols: computes the wallet balances after a chain of blocks. */
 import { INITIAL } from '../../model.ts';
 import type {
   HeldVersion,
@@ -21,7 +21,7 @@ export type { LedgerBlock, BlockId, ReplicaBlocks, VoteTally } from '../blocks.t
 
 export const GENESIS: LedgerBlock = { id: 0, parent: -1, height: 0, by: -1, requests: [] };
 
-/** A replica passes on a client's request, so that any replica can put it into a block. */
+/** A client request that a replica relays to the others, so that any of them can put it in a block. */
 export interface Transaction {
   readonly kind: 'transaction';
   readonly request: Request;
@@ -48,7 +48,7 @@ export interface Applied {
 export const requestIdsIn = (blocks: readonly LedgerBlock[]): OperationId[] =>
   blocks.flatMap(({ requests }) => requests.map(({ id }) => id));
 
-/** Modelled sizes: a message or a block's header, and one request. */
+/** Modelled sizes in bytes of a message or block header, and of one request. */
 export const HEADER_BYTES = 96;
 export const REQUEST_BYTES = 64;
 export const bytesOfBlocks = (blocks: readonly LedgerBlock[]): number =>
@@ -59,7 +59,7 @@ export interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
 }
 
 export interface ChainInspection extends ReplicaInspection {
-  /** The newest blocks of its chain, newest first. */
+  /** The newest blocks of the replica's chain, newest first. */
   readonly blocks: readonly InspectedBlock[];
   /** The number of requests that wait for a block. */
   readonly mempool: number;
@@ -81,8 +81,8 @@ export function inspectChain(
 }
 
 /**
- * The members of `Protocol` that the measures read, given the block up to which a replica has answered clients.
- * Every key is stamped with that block, so the longest chain holds the newest version of each.
+ * Exposes a blockchain replica's wallets to the metrics, as of its last confirmed block. Versions are ranked by block
+ * height, so the longest chain counts as newest.
  */
 export function walletsView<T extends ProtocolTypes>(
   confirmedIn: (state: T['State']) => Applied,
@@ -113,7 +113,7 @@ export function walletsView<T extends ProtocolTypes>(
 
 export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
 
-/** Blocks hold wallets only: the other kinds of data merge, or call other services through a leader. */
+/** Rejects non-wallet data on a blockchain: other data types need merging, or a leader to call services. */
 export function checkWalletsOnly(
   { initial, kindOf }: ProtocolSetup,
   service: string,
@@ -122,7 +122,10 @@ export function checkWalletsOnly(
   return isWallets ? null : fieldConflict(`${service}.mode`, 'wallets-only', `${service}.keys`);
 }
 
-/** The written wallets, for the next protocol at a mode switch. Their stamps order below every clock's. */
+/**
+ * The wallet versions that a blockchain hands to the next protocol at a mode switch. Their timestamps are tiny, so any
+ * later write wins.
+ */
 export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions
     .filter(({ value }) => value.id !== INITIAL)

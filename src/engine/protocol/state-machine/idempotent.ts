@@ -1,6 +1,6 @@
 /**
- * State of registers whose data type records each change's result (`Kind.told`). They need no client session,
- * because a repeated or late change is answered from the state. An unfinished change gets a pending reply.
+ * State of registers whose data type stores each operation's result (`Kind.told`). A retry is answered from that stored
+ * result, so no client session is needed.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request, StateMachine } from '../../model.ts';

@@ -60,13 +60,12 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on a log's terms, small enough that time * TERMS is still a safe integer. */
+/** Upper bound on Raft terms, used to pack a time and a term into one safe integer. */
 const TERMS = 2 ** 16;
 
 /**
- * The base of the writer id under which a replicated log makes CRDT changes, distinct from every replica's and
- * every other log's. The term is added to it, to tell a leader's uncommitted write from the next leader's at the
- * same index.
+ * The replica id under which a Raft log started at `since` records CRDT changes; it collides with no real replica's.
+ * The term is added, so that each leader has its own id.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -153,8 +152,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Calls from a multi-step payment arrive in any order, which client sessions do not allow, so the data types
-    // that serve them deduplicate by id instead.
+    // Client sessions need requests in order, but a multi-step payment's calls arrive in any order, so the data type
+    // deduplicates them itself.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -21,7 +21,7 @@ import {
 } from './state.ts';
 import type { Consensus, DecidedBlock, TendermintOut, TendermintState } from './state.ts';
 
-/** Lines 3 to 9. */
+/** The consensus variables at the start of a height (Tendermint paper, Algorithm 1, lines 3-9). */
 export const NEW_HEIGHT: Readonly<Consensus> = {
   round: -1,
   step: 'propose',
@@ -30,12 +30,12 @@ export const NEW_HEIGHT: Readonly<Consensus> = {
   log: [],
 };
 
-/** An upon rule. Returns true if it fired. */
+/** One `upon` rule of the Tendermint paper's Algorithm 1. Returns true if it fired. */
 type Rule = (state: TendermintState, out: TendermintOut) => boolean;
 
 /**
- * The message is on disk before it leaves, so a restarted replica never signs a second one in its place. It reaches
- * the sender's own log like any other, and so does not count before that.
+ * Persists the message before sending it, so a restarted replica never signs a conflicting one. The sender's own vote
+ * counts only once it is delivered back like any other message.
  */
 function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { round, step, locked, valid, log, config } = state;
@@ -66,13 +66,13 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
   return true;
 }
 
-/** Stands for the checks of height and round in lines 58, 62 and 66. */
+/** Cancelling timeouts replaces the height and round checks in Algorithm 1, lines 58, 62 and 66. */
 function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
   for (const timer of state.scheduled) out.cancelTimer(timer);
   state.scheduled = [];
 }
 
-/** Lines 11 to 21. */
+/** `StartRound` of the Tendermint paper (Algorithm 1, lines 11-21). */
 function startRound(state: TendermintState, round: number, out: TendermintOut): true {
   const [height, by] = [heightOf(state), state.self];
   cancelTimeouts(state, out);
@@ -91,13 +91,13 @@ function startRound(state: TendermintState, round: number, out: TendermintOut): 
 const hasQuorum = (...question: Parameters<typeof votesFor>): boolean =>
   votesFor(...question).length >= quorumOf(question[0]);
 
-/** Line 10. */
+/** Starts round 0 once a request is pending or a peer has begun this height (Algorithm 1, line 10). */
 const uponWork: Rule = (state, out) =>
   state.round < 0 && state.mempool.size + state.log.length > 0 && startRound(state, 0, out);
 
 /**
- * Lines 22 to 33. A locked replica prevotes for another block only if 2f + 1 prevoted for that in the round of its
- * lock or later.
+ * Prevotes on a proposal (Algorithm 1, lines 22-33). A locked replica prevotes for another block only if that block got
+ * 2f + 1 prevotes in the lock's round or later.
  */
 const uponProposal: Rule = (state, out) => {
   if (state.step !== 'propose') return false;
@@ -114,14 +114,14 @@ const uponProposal: Rule = (state, out) => {
   return vote(state, 'prevote', isValid(state, block) && isFree ? block.id : null, out);
 };
 
-/** Lines 34 and 35. */
+/** Schedules the prevote timeout after 2f + 1 prevotes for any values (Algorithm 1, lines 34-35). */
 const uponAnyPrevotes: Rule = (state, out) =>
   state.step === 'prevote' &&
   !state.scheduled.includes('prevote') &&
   sendersIn(state, state.round, 'prevote') >= quorumOf(state) &&
   schedule(state, 'prevote', out);
 
-/** Lines 36 to 43. */
+/** Locks and precommits a proposed block that has 2f + 1 prevotes (Algorithm 1, lines 36-43). */
 const uponPrevotesForBlock: Rule = (state, out) => {
   const { round, step } = state;
   if (step === 'propose' || state.valid?.round === round) return false;
@@ -155,19 +155,19 @@ const uponEarlierPrevotes: Rule = (state) => {
   return proposal !== undefined;
 };
 
-/** Lines 44 to 46. */
+/** Precommits nil after 2f + 1 prevotes for nil (Algorithm 1, lines 44-46). */
 const uponPrevotesForNil: Rule = (state, out) =>
   state.step === 'prevote' &&
   hasQuorum(state, 'prevote', state.round, null) &&
   vote(state, 'precommit', null, out);
 
-/** Lines 47 and 48. */
+/** Schedules the precommit timeout after 2f + 1 precommits for any values (Algorithm 1, lines 47-48). */
 const uponAnyPrecommits: Rule = (state, out) =>
   !state.scheduled.includes('precommit') &&
   sendersIn(state, state.round, 'precommit') >= quorumOf(state) &&
   schedule(state, 'precommit', out);
 
-/** Lines 51 to 53, and the block's requests take effect. */
+/** Records a decided block, applies its requests and moves to the next height (Algorithm 1, lines 51-53). */
 export function applyDecision(state: TendermintState, decision: DecidedBlock): void {
   const { block } = decision;
   for (const request of block.requests) {
@@ -179,7 +179,7 @@ export function applyDecision(state: TendermintState, decision: DecidedBlock): v
   Object.assign(state, NEW_HEIGHT, { block, log: state.early, early: [], pending: [] });
 }
 
-/** Lines 49 to 54: in any round. */
+/** Decides a proposed block that has 2f + 1 precommits in any one round (Algorithm 1, lines 49-54). */
 const uponPrecommitsForBlock: Rule = (state, out) => {
   const proposal = proposalsIn(state).find(
     ({ round, block }) => hasQuorum(state, 'precommit', round, block.id) && isValid(state, block),
@@ -197,7 +197,7 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
   return true;
 };
 
-/** Lines 55 and 56: of f + 1 replicas in a later round, at least one is correct. */
+/** Skips to a later round that f + 1 replicas are in, as one must be correct (Algorithm 1, lines 55-56). */
 const uponLaterRound: Rule = (state, out) => {
   const f = toleratedOf(state.config.replicas.length);
   const later = state.log.findLast(
@@ -206,7 +206,10 @@ const uponLaterRound: Rule = (state, out) => {
   return later !== undefined && startRound(state, later.round, out);
 };
 
-/** The paper allows any order. This one schedules no timeout for a step that is already over. */
+/**
+ * The paper allows the rules in any order. The timeout rules come last, so that no timeout is set for a step that is
+ * already over.
+ */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
@@ -239,7 +242,7 @@ export function applyRules(state: TendermintState, out: TendermintOut): void {
   pruneLog(state);
 }
 
-/** Lines 57 to 67. */
+/** Handles the propose, prevote and precommit timeouts (Algorithm 1, lines 57-67). */
 export function onTimeout(
   state: TendermintState,
   timer: TendermintTimer,
@@ -263,7 +266,7 @@ export function logMessage(state: TendermintState, message: Signed): void {
   state[list] = [...state[list], message];
 }
 
-/** Decides the blocks that a `commit` proves, without voting at heights that are over. */
+/** Applies the decided blocks proven by a `commit` message, without voting at those past heights. */
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);

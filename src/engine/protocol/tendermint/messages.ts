@@ -2,7 +2,7 @@ import type { OperationId, ReplicaId, Request } from '../../model.ts';
 import type { LedgerBlock, BlockId, Transaction } from '../state-machine/blocks.ts';
 
 interface SignedBy {
-  /** Stands for a signature: others may pass the message on, but nobody makes one in another's name. */
+  /** The signer. Models a signature: other replicas may relay the message but cannot forge it. */
   readonly by: ReplicaId;
   readonly height: number;
   readonly round: number;
@@ -17,9 +17,9 @@ export interface BlockProposal extends SignedBy {
 
 export interface Vote extends SignedBy {
   readonly kind: 'prevote' | 'precommit';
-  /** Null is the paper's nil. */
+  /** The block voted for; null is a `nil` vote in the Tendermint paper. */
   readonly value: BlockId | null;
-  /** A request that waits for this vote, for the map and the diagram; 0 if there is none. */
+  /** The id of a client request that waits on this vote, for display only; 0 if there is none. */
   readonly serves: OperationId;
 }
 
@@ -28,7 +28,7 @@ export type Signed = BlockProposal | Vote;
 export type TendermintMessage =
   | Transaction
   | Signed
-  /** All that the sender has of its current height, and the requests of its own clients. */
+  /** Gossip: the sender's messages for its current height, and its own clients' requests. */
   | {
       readonly kind: 'gossip';
       readonly height: number;
@@ -49,7 +49,7 @@ export type TendermintNote =
   | (InRound & { readonly kind: 'block-decided'; readonly votes: number })
   /** The replica went on to this round without a decision. */
   | (InRound & { readonly kind: 'block-next-round' })
-  /** A Byzantine proposer sent different blocks to different replicas. */
+  /** A Byzantine proposer sent conflicting blocks to different replicas. */
   | (InRound & { readonly kind: 'block-equivocated' });
 
 export type TendermintTimer = 'propose' | 'prevote' | 'precommit' | 'gossip';

@@ -30,11 +30,11 @@ import {
 import type { Consensus, TendermintConfig, TendermintState } from './state.ts';
 import { tendermintProtocol as protocol } from './tendermint.ts';
 
-/** Every replica sends each vote to every other, so the work per block grows with the cube of their number. */
+/** Replica limit: votes are gossiped all-to-all, so the work per block is cubic in the replica count. */
 const REPLICAS_MAX = 16;
 
 const schema = v.strictObject({
-  /** Each timeout of round 0, and how much longer it is in each further round. */
+  /** The length of each timeout in round 0. Each later round adds `timeoutDelta`. */
   timeout: v.exactOptional(timer),
   timeoutDelta: v.exactOptional(timer),
   /** How often a replica sends its message log to the others. */
@@ -66,7 +66,7 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
   };
 }
 
-/** The most votes for one value, nil included, in the step that the replica waits in. */
+/** The highest vote count for any one value (including nil) in the replica's current step. */
 function tallyOf(state: TendermintState): VoteTally {
   const step = state.step === 'precommit' ? 'precommit' : 'prevote';
   const counts = state.log.map((one) =>
@@ -89,7 +89,7 @@ export interface TendermintInspection extends ChainInspection, Omit<Consensus, '
   readonly proposer: ReplicaId;
   readonly quorum: number;
   readonly isByzantine: boolean;
-  /** The votes of its current round. */
+  /** The votes that the replica has for its current round. */
   readonly votes: readonly Vote[];
 }
 
@@ -145,7 +145,7 @@ export const tendermint = {
     perHeartbeat: n * (n - 1) * 2 * n,
     perRequest: 2 * n + 2 * n * n,
   }),
-  // A replica that is behind says so at its next heartbeat, and gets all that it lacks in one message.
+  // A lagging replica reports its height at its next heartbeat and gets all missing blocks in one reply.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
   leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
 } satisfies ProtocolRecord<TendermintSettings>;

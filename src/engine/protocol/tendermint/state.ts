@@ -1,4 +1,4 @@
-/** A Tendermint replica's state, and the questions that the algorithm asks of its message log. */
+/** A Tendermint replica's state, and queries over its message log. */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Micros, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
@@ -11,7 +11,7 @@ import type {
   Vote,
 } from './messages.ts';
 
-/** Each is a one-line deviation, off by default. */
+/** Bugs that can be injected into Tendermint. Each is a one-line change, off by default. */
 export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-majority'] as const;
 export type TendermintBug = (typeof TENDERMINT_BUGS)[number];
 
@@ -25,7 +25,7 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The replicas that equivocate. They know each other; a correct replica only looks for itself here. */
+  /** The Byzantine replicas. They use this list to collude; a correct replica only checks that it is not on it. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Fixed per run. Random equivocation is a function of it. */
@@ -38,9 +38,9 @@ interface BlockInRound {
   readonly round: number;
 }
 
-/** The variables of one height (lines 3 to 9). They are written to disk before each message that is signed. */
+/** Tendermint's per-height variables (Algorithm 1, lines 3-9), persisted before each signed message. */
 export interface Consensus {
-  /** -1 while no request waits and nobody else has begun this height. */
+  /** The current round; -1 until a request is pending or another replica has begun this height. */
   round: number;
   step: 'propose' | 'prevote' | 'precommit';
   locked: BlockInRound | null;
@@ -51,14 +51,14 @@ export interface Consensus {
 
 export interface DecidedBlock {
   readonly block: LedgerBlock;
-  /** The proposal and the precommits that decided it. */
+  /** The proposal and precommits that prove this block was decided. */
   readonly proof: readonly Signed[];
 }
 
 export interface TendermintState extends Consensus, Applied {
   readonly self: ReplicaId;
   readonly config: TendermintConfig;
-  /** By height, from the genesis block. `block` is the last of them. */
+  /** The decided blocks by height, starting with the genesis block. `block` is the last of them. */
   readonly decisions: DecidedBlock[];
   block: LedgerBlock;
   /** The result of every request in a decided block. */
@@ -71,7 +71,7 @@ export interface TendermintState extends Consensus, Applied {
   pending: readonly Signed[];
   /** Messages of the next height's first round, from replicas that decided sooner. */
   early: readonly Signed[];
-  /** The timeouts that were scheduled in this round: the paper's "for the first time". */
+  /** The timeouts already scheduled this round, so each is set once (the paper's "for the first time"). */
   scheduled: readonly TendermintTimer[];
   /** The replicas heard from in this heartbeat interval and the one before. Only an injected bug reads them. */
   heard: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
@@ -97,7 +97,7 @@ export const isByzantine = ({ config, self }: TendermintState): boolean =>
 /** f: the most Byzantine replicas that n replicas tolerate. */
 export const toleratedOf = (n: number): number => Math.floor((n - 1) / 3);
 
-/** More than two thirds, which is 2f + 1 of 3f + 1. Any two such sets share a correct replica. */
+/** Quorum size: over two thirds (2f + 1 of 3f + 1), so any two quorums share a correct replica. */
 export const quorumAmong = (n: number): number => Math.floor((2 * n) / 3) + 1;
 
 export function quorumOf({ config: { replicas, bug }, heard, self }: TendermintState): number {
@@ -147,7 +147,7 @@ export const isSameMessage = (a: Signed, b: Signed): boolean =>
 export const proposalsIn = ({ log }: TendermintState): BlockProposal[] =>
   log.filter((message) => message.kind === 'proposal');
 
-/** The votes of a round for one value. No replica has two of them, since the log holds no message twice. */
+/** A round's votes for one value. Each replica appears at most once, as the log has no duplicates. */
 export const votesFor = (
   { log }: TendermintState,
   kind: Vote['kind'],

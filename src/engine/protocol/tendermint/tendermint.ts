@@ -1,7 +1,7 @@
 /**
- * Tendermint as a protocol: clients, restarts and gossip around the algorithm in consensus.ts. The paper assumes that
- * what one correct replica receives reaches all others in the end. Here messages are lost, so each replica sends its
- * message log to all others at every heartbeat.
+ * Connects the Tendermint algorithm (consensus.ts) to clients, restarts and gossip. The paper assumes that a message
+ * received by one correct replica eventually reaches all. Here messages can be lost, so each replica sends its message
+ * log to all others at every heartbeat.
  */
 import type { Input, MessageClass, Protocol, ReplicaId, Request } from '../../model.ts';
 import {

@@ -1,4 +1,6 @@
-/** Share links refer to built-in scenarios by position, so add new ones at the end of the list of case studies. */
+/**
+ * The built-in scenarios. Share links refer to them by position, so add new ones only at the end of `BUILT_IN_SYSTEMS`.
+ */
 import { BUILT_IN_SYSTEMS } from '../../systems/index.ts';
 import { startingScenario } from '../../systems/system.ts';
 import type { Scenario } from '../types.ts';
@@ -15,7 +17,7 @@ export const BUILT_IN: readonly Scenario[] = [
   ...BUILT_IN_SYSTEMS.map(startingScenario),
 ];
 
-/** The result is shared: clone it before modifying it. */
+/** Looks up a built-in scenario. The result is shared, so clone it before modifying it. */
 export function builtIn(name: string): Scenario | undefined {
   return BUILT_IN.find((scenario) => scenario.name === name);
 }

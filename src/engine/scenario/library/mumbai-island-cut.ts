@@ -12,7 +12,7 @@ const CUSTOMERS_A_PLACE = 2;
 /** High enough that few payments are declined: each wallet gets about 150 payments of Rs 55 per minute. */
 const OPENING_BALANCE = 20_000;
 
-/** Client i uses wallets i and i + 1 (mod 5), so the four southern clients cover all five. */
+/** Client i uses wallets i and i + 1 (mod 5), so every wallet is used on both sides of the partition. */
 function customer(index: number, site: string): ClientSettings {
   const wallet = (offset: number): string => WALLETS[(index + offset) % WALLETS.length]!;
   return {

@@ -32,8 +32,7 @@ export const MUMBAI_CUTS: NamedCut[] = [
   {
     id: 'island-city',
     fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
-    // The cuts are placed where the links cross the creek, so that the map shades all land north of it as the
-    // northern side.
+    // Draw each cut where its link crosses the creek, so that the map's partition border follows the creek.
     where: [400, 500, 500],
     groups: [
       { name: 'south', hosts: ['nariman-point', 'worli'] },

@@ -140,7 +140,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   ofKind('text', dynamo('replays-positions', 'same-knowledge-same-answer', MERGING)),
   dynamo('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
-    // An acceptor must restart between one proposer's Prepare and its rival's Propose.
+    // This bug needs an acceptor to restart between one proposer's Prepare and a rival's Propose.
     weather: { ...CALM, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,
@@ -152,7 +152,8 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
-    // Proposers whose clocks are behind count up from the same ballot.
+    // This bug omits the proposer's id from ballots. Clock skew exposes it: proposers with slow clocks then pick the
+    // same ballot number.
     weather: { ...CALM, skew: 10 },
   }),
   dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),

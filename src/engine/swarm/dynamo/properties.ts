@@ -180,7 +180,7 @@ const repairs = (conditions: SwarmConditions): boolean => {
   return antiEntropyInterval > 0 || (hintedHandoff !== false && !forgets);
 };
 
-/** True if all requests go through one Paxos per key. LOCAL_SERIAL runs one in each region that clients ask. */
+/** True if each key has a single Paxos group. LOCAL_SERIAL has one per region that gets client requests. */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   if (service.write !== 'LOCAL_SERIAL') return service.write === 'SERIAL';
   const setup = protocolSetup(service, scenario);

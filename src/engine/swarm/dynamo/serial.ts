@@ -4,9 +4,9 @@ import type { ClientSettings, Scenario } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
 
 const MS = 1000;
-/** Long enough to lose to every other client in turn, on the slowest network that is drawn. */
+/** Client deadline: allows losing a Paxos round to every other client in turn, on the slowest network. */
 const PATIENCE: Micros = 4500 * MS;
-/** Low enough for payments to be declined. */
+/** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
 
 /** Moves the last site to a region without clients, where LOCAL_SERIAL is still linearizable. */
@@ -28,8 +28,8 @@ function withRemoteRegion(scenario: Scenario): Scenario {
 }
 
 /**
- * Until the repair, clients compete for few keys and may time out, as Paxos allows. After recovery each has a twin
- * with more patience, which must always be answered.
+ * Makes clients contend for a few keys until faults are repaired; Paxos may time out then. After recovery, a copy of
+ * each client with a longer deadline must always get a reply.
  */
 export function withContention(
   scenario: Scenario,
@@ -41,7 +41,7 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // One client deposits, so that a declined payment could succeed if it were tried again.
+    // One client deposits money, so that a declined payment, if a bug retries it, can succeed and be detected.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

@@ -1,4 +1,4 @@
-/** What a longest chain guarantees. That a confirmed payment stays is not among it. */
+/** Properties of the longest-chain protocol. Finality of confirmed payments is not one of them. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { Key } from '../../model.ts';
 import type { LedgerBlock } from '../../protocol/blocks.ts';
@@ -38,7 +38,7 @@ export function observeNakamoto(
   };
 }
 
-/** Without faults, the chance that chains differ in more blocks than this is far below one in a million. */
+/** Without faults, the chance that replicas' chains differ in more blocks than this is far below 1e-6. */
 const UNSETTLED = 8;
 
 const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {

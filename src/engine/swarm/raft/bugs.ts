@@ -19,8 +19,8 @@ const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bu
 });
 
 /**
- * Figure 8 of the Raft paper with three replicas: only `place-1` has the old-term entries, and `place-3` has a
- * newer one. There are many old entries, so replicating them is slow. `place-1` campaigns first.
+ * The starting state of Figure 8 in the Raft paper: `place-1` is about to campaign with 900 unreplicated old-term
+ * entries, while `place-3` has a conflicting newer one.
  */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
@@ -85,8 +85,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     retries: 3,
   }),
   raft('lease-with-drifting-clock', 'linearizable', {
-    // The first leader has the slow clock, so a 2 s timeout really lasts 2.9 s on it and 1.5 s on the other
-    // replicas.
+    // The leader's clock is slow and the others' are fast, so the same 2 s timeout lasts 2.9 s on the leader but 1.5 s
+    // on its followers.
     raft: {
       reads: 'lease',
       driftBound: 300_000,

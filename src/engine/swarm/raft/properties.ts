@@ -121,7 +121,7 @@ export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
   safety('linearizable', {
     given: leasesHold,
     afterSwitch: true,
-    // Checks only the operations since the last switch of protocol.
+    // Checks linearizability only for the operations since the last protocol switch.
     kept: ({ simulation }) => simulation.measures().underRule === 'ok',
   }),
   safety('exactly-once', { given: always, kept: appliedOnce }),

@@ -24,7 +24,7 @@ export const TENDERMINT_BUG_CASES: readonly Bug[] = [
     weather: CALM,
     tendermint: { timeout: 1000, timeoutDelta: 2000, equivocation: 'random' },
   }),
-  // Of four replicas, a majority is already more than two thirds.
+  // Use 7 replicas: with 4, a plain majority is already over two thirds, which would hide this bug.
   tendermint('plain-majority', {
     places: 7,
     weather: { block: 20 },

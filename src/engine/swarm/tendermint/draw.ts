@@ -2,7 +2,7 @@ import type { TendermintSettings } from '../../protocol/tendermint/record.ts';
 import { toleratedOf } from '../../protocol/tendermint/state.ts';
 import type { Dice } from '../dice.ts';
 
-/** Most runs have all the f Byzantine replicas that are tolerated, and the others fewer. */
+/** Draws Tendermint settings. Most runs get the maximum of f Byzantine replicas; the rest get fewer. */
 export function drawTendermint(dice: Dice, hosts: readonly string[]): TendermintSettings {
   const f = toleratedOf(hosts.length);
   const left = [...hosts];
@@ -10,7 +10,7 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
     { length: dice.chance(80) ? f : dice.between(0, f) },
     () => left.splice(dice.below(left.length), 1)[0]!,
   );
-  // The shortest timeout is less than many a round takes, so rounds often overlap.
+  // The shortest timeout is shorter than many rounds take, so rounds often overlap.
   const timeout = dice.oneOf([20_000, 100_000, 300_000]);
   return { byzantine, timeout, equivocation: dice.chance(75) ? 'random' : 'split' };
 }

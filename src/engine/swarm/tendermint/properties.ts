@@ -1,4 +1,4 @@
-/** What Tendermint guarantees with at most f Byzantine replicas. Safety is checked at every step of a correct one. */
+/** Tendermint's guarantees with at most f Byzantine replicas. Safety is checked at every step of a correct replica. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { BlockId } from '../../protocol/blocks.ts';
 import { requestIdsIn } from '../../protocol/state-machine/blocks.ts';
@@ -9,7 +9,7 @@ import { replayChain } from '../blocks.ts';
 import { answeredAfterRecovery } from '../property.ts';
 import type { SwarmConditions, SwarmProperty } from '../property.ts';
 
-/** Adds the name of each property that is violated to `broken`. */
+/** Checks Tendermint's safety during a run, adding the name of each violated property to `broken`. */
 export function observeTendermint(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],

@@ -1,4 +1,4 @@
-/** What fixed levels cost, and what each policy makes of the same evening and the same faults. */
+/** Expected results of fixed consistency levels and of each adaptive policy, under the same load and faults. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import type { Intervention, Setting } from '../../scenario/types.ts';
@@ -6,7 +6,10 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
 
-/** Faults begin when the first second has been seen, and half-way between two evaluations. */
+/**
+ * The time at which faults start: after the adaptive policy has had a second to observe, and midway between two of its
+ * evaluations.
+ */
 export const FAULT = ms(1500);
 const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
 
@@ -57,7 +60,7 @@ const othersStart = (at: number) =>
   SHOPPERS.slice(REGULARS).map(({ id }) => workload(id, 'start', at));
 const [ALL_AT_ONCE, ONLY_REGULARS] = [othersStart(0), othersStart(CLOSING)];
 
-/** Mumbai only writes, at ONE, and the other cities only read, at QUORUM. */
+/** Settings in which Mumbai's clients only write, at ONE, and the other cities' only read, at QUORUM. */
 const MIXED_LEVELS = [
   ...ONLY_REGULARS,
   ...SHOPPERS.slice(0, REGULARS).map(({ id, site }) =>
@@ -87,7 +90,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // At ONE a payment takes 4 ms, so it has to fall between the other payer's read and write.
+  // A double spend: the faster payment (4 ms at level ONE) is timed to fall between the other payer's read and write.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -95,7 +98,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'money-quiet': { timeline: [pays('meera', 400, ms(2500)), pays('kabir', 300, ms(2500))] },
 };
 
-/** Claims about one run, all measured at the same time. */
+/** Returns a builder of expected results (`Claim`) for one strategy and variant, measured at time `at`. */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({
     ...(strategy && { strategy }),
@@ -129,7 +132,7 @@ export const CLAIMS = [
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  // A tenth of a cable's 150 intervals are down, give or take 2.5 % from seed to seed.
+  // Availability varies by seed, because the storm takes each link down at random for 10% ± 2.5% of the time.
   {
     ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
     mean: [0.7, 0.8] as const,
@@ -144,7 +147,8 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // A race: now and then Kabir's read waits in a queue until Meera's write has arrived, and he is declined.
+  // Most runs double-spend. In a few, the read for one payment is queued until the other payment arrives, so it is
+  // declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

@@ -1,9 +1,9 @@
-/** A shop's prices on the map `india`, with a policy that chooses each replica's consistency level. */
+/** A shop's prices on the `india` topology, with a policy that picks each replica's consistency level. */
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The evening has three equal parts, with 52, 80 and 120 shoppers. Afterwards 52 are left. */
+/** Length of each of the three load phases, with 52, 80 and 120 clients. Afterwards 52 remain. */
 const BUSY = ms(12_000);
 export const [PEAK, CLOSING] = [2 * BUSY, 3 * BUSY];
 export const REGULARS = 52;
@@ -11,7 +11,7 @@ const [WHEN_BUSY, AT_PEAK] = [80, 120];
 
 const PRICES = ['price', ...Array.from({ length: 19 }, (_, index) => `price-${index + 2}`)];
 
-/** Half are in Mumbai, and each city's are spread over its three replicas. */
+/** The shop's clients. Half are in Mumbai, and each city's are spread over its three replicas. */
 export const SHOPPERS = Array.from({ length: AT_PEAK }, (_, index): ClientSettings => {
   const site = ['mumbai', 'delhi', 'mumbai', 'bengaluru'][index % 4]!;
   const rack = Math.floor(index / (site === 'mumbai' ? 2 : 4)) % 3;
@@ -45,7 +45,7 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/** Turns on these rules and no others, on top of `level`. The service's own is QUORUM. */
+/** Settings that enable only these policy rules, with `level` as the base level (default QUORUM). */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))
@@ -56,7 +56,7 @@ const strategy = (rules: readonly string[], level?: string): Setting[] => [
 const DELHI = INDIA_HOSTS.filter((host) => host.startsWith('delhi'));
 const ELSEWHERE = INDIA_HOSTS.filter((host) => !DELHI.includes(host));
 
-/** Nothing from Delhi arrives elsewhere, while Delhi hears everybody. */
+/** Host pairs for a one-way partition: Delhi's outgoing messages are dropped, its incoming ones are not. */
 export const FROM_DELHI = DELHI.flatMap((from) =>
   ELSEWHERE.map((to): [string, string] => [from, to]),
 );

@@ -16,7 +16,10 @@ export const STORY_READINGS: Readings = {
   'delhi-unanswered': { measure: 'unanswered', site: 'delhi', unit: 'count' },
 };
 
-/** A try that plays a policy beside the same run without it. Its ending is said only if the verdict bears it out. */
+/**
+ * Builds a demo that shows a run with and without an adaptive policy, side by side. Its closing text appears only if
+ * the conditions in `holds` are met.
+ */
 const beside = (
   id: string,
   from: number,

@@ -8,7 +8,7 @@ import { CUSTOMERS, JOINT, MUMBAI_CABLES, SERVICE, failoverAfter } from './scena
 const seconds = (count: number) => ms(count * 1000);
 const host = 'mumbai';
 
-/** Halfway between two shipments of the log. */
+/** The primary site crashes halfway between two log shipments to the standby. */
 const SITE_LOST: Intervention[] = [
   { kind: 'crash', at: seconds(10.5), host },
   { kind: 'restart', at: seconds(50), host },
@@ -25,7 +25,7 @@ const switchover = (at: number, to: string): Intervention => ({
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
-/** The old machine could not even forward its own city's requests, so everybody calls Mumbai until redirected. */
+/** Settings for a standby too slow even to forward requests, so all clients connect directly to the primary in Mumbai. */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
   { path: 'clients.customer-*.host', value: 'mumbai' },
@@ -59,7 +59,7 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Mumbai's customers are not redirected, so the second site's own customers show when it serves.
+  // Measure recovery time at the standby site's clients, since Mumbai's are not redirected to it.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
@@ -75,7 +75,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** Claims about one run, measured after `at` seconds. */
+/** Builds the expected results (`Claim`) of one variant and strategy, measured at `at` seconds. */
 const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
@@ -89,19 +89,20 @@ const about = (variant: string, strategy: string, at: number, ...rows: Row[]): C
 const AUTOMATIC: Row = ['rto', [7800, 8500]];
 
 export const CLAIMS: Claim[] = [
-  // The last shipment left half a second before the crash: 50 payments a second x 0.5 s.
+  // Expected loss: the log was last shipped 0.5 s before the crash, and 50 payments/s x 0.5 s = 25.
   ...about('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
-  // 5 s of silence, and 3 s to open.
+  // Recovery takes 8 s: 5 s to detect the failure, and 3 s for the standby to take over.
   ...about('site-lost', 'async', 20, AUTOMATIC),
   ...about('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC),
-  // An election takes 0.4 to 0.8 s, and a split vote as long again.
+  // Recovery is one election of 0.4 to 0.8 s; a split vote adds as much again.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
   // 50 payments a second x (25 s, and up to 1 s to find the route and elect a leader again), give or take 20.
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
-  // Mumbai confirms 25 payments a second for 10 s on its own.
+  // Expected loss: Mumbai acknowledges 25 payments/s without its standby for the 10 s before it crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
-  // Mumbai: 25 a second x 25 s, and the 50 that were not shipped. Hyderabad: 25 a second x (25 - 8) s.
+  // In the 25 s partition both sites accept 25 payments/s, the standby only after its 8 s takeover. The old primary's
+  // are lost, plus 50 that it had not yet replicated.
   ...about(
     'partition',
     'async',
@@ -113,7 +114,7 @@ export const CLAIMS: Claim[] = [
   // Mumbai answers throughout a split brain. Under Raft it answers nobody from the cut until the end, at 20 s.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
   ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
-  // Without Hyderabad, Mumbai acknowledges nothing and steps down.
+  // No split brain: cut off from its synchronous standby, Mumbai acknowledges nothing and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
   // A forwarded payment takes 40 ms. At worst it is sent back (28 ms), and waits for a change of voters (4 x 33 ms).

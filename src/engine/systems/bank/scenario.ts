@@ -1,10 +1,10 @@
-/** A bank's accounts in Mumbai, and a second site in Hyderabad that takes over when it has not heard Mumbai for a while. */
+/** A bank with its primary in Mumbai, and a standby in Hyderabad that takes over if Mumbai goes silent. */
 import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
 export const SERVICE = 'accounts';
-/** Asha's and Ravi's account. */
+/** The key of the account shared by the clients Asha and Ravi. */
 export const JOINT = 'joint';
 
 const SITES = [
@@ -29,7 +29,7 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: SECOND,
 });
 
-/** Fifty in each city, each with an account of their own: 50 payments a second in all. */
+/** Background clients: 50 per city, each with its own account, making 50 payments/s in total. */
 export const CUSTOMERS = Array.from({ length: 100 }, (_, i): ClientSettings => ({
   ...person(`customer-${i + 1}`, BOTH[i % 2]!),
   workload: {
@@ -121,7 +121,7 @@ export const secondSite: Scenario = {
   strategies: {
     async: [set('raft.members', ['mumbai'])],
     sync: SYNCHRONOUS,
-    // The primary stays in office while it waits, so that it can acknowledge the waiting payments.
+    // `checkQuorum` is off so that a primary waiting for its standby stays leader and can acknowledge later.
     'semi-sync': [
       ...SYNCHRONOUS,
       set('policy.rules.alone.off', false),

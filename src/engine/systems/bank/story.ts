@@ -15,7 +15,7 @@ const switchover = (host: string): Action => ({ kind: 'transfer', service: SERVI
 
 const from = ms(5000);
 
-/** Asha's payment and the crash fall between two shipments of the log, which is played in slow motion. */
+/** A demo, in slow motion, in which client Asha pays and the primary crashes between two log shipments. */
 const siteLost = (id: string, first: Action[]): Try => ({
   id,
   from,

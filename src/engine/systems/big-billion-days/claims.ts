@@ -3,7 +3,7 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { MERGED_STOCK, minute, tapAgain } from './scenario.ts';
 
-/** The two services share nothing, so one run tries both remedies. */
+/** The payment and stock services are independent, so one variant (`remedies`) tests the fixes for both. */
 export const VARIANTS: Record<string, Variant> = {
   'new-id': { settings: tapAgain('new') },
   remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
@@ -33,7 +33,7 @@ const on = (strategy: string, variant: string | null, until: number) => {
     claim(`${name}-${reading}`, reading, range, { at: minute(until) });
 };
 
-/** More than there are requests: the open end of "or more". */
+/** An upper bound above any run's request count, for ranges that mean "at least". */
 const ANY = 20_000;
 const [story, handsOff, roomFirst] = [
   on('story', null, 181),
@@ -54,14 +54,14 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // In the 5 s before the room opens, each leader commits up to 40 requests a second and answers few in time.
+  // Some requests commit after their client has timed out: up to 40 a second in the 5 s before the waiting room opens.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
-  // Until minute 60, payments are the same with and without the operator.
+  // Count double charges at 59 s, because from 60 s on the scripted operator's actions affect payments.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
-  // A merged counter forgets no sale, but each city sells what the others sold in the last few tenths of a second.
+  // A CRDT counter loses no sale but oversells: each city resells stock that others sold moments earlier.
   on('story', 'remedies', 70)('left', [-40, -1]),
   on('room-first', 'new-id', 15)('charged-twice', [0, 100]),
   on('room-first', 'remedies', 15)('charged-twice', 0),

@@ -3,11 +3,12 @@ import { mustBeZero, toggle } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
 
-/** The prices are assumed, in rupees: the margin on an order, a support call, and a cancelled order. */
+/** The scoreboard's metrics. Prices are assumed, in rupees: an order's margin, a support call, a cancellation. */
 export const SCOREBOARD_READINGS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
-  // Last write wins forgets sales, so only the confirmations show them. A merged counter goes below zero.
+  // Items sold beyond the stock: the larger of confirmed sales minus the stock (last-write-wins forgets sales) and how
+  // far a CRDT counter is below 0.
   oversold: {
     op: 'max',
     of: [

@@ -1,22 +1,22 @@
 /**
- * A fictional sale day: 100 customers a second meet machines that can serve about 40. No cable is cut. One minute of
- * the story is 1 s of the run.
+ * A fictional sale day: 100 requests/s hit hosts that can serve about 40. No link is cut. One minute of story time is 1
+ * s of simulated time.
  */
 import type { Micros } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, ServiceSettings, Setting } from '../../scenario/types.ts';
 
-/** The time at which the sale has been open for this many minutes of the story. */
+/** Converts story minutes since the sale opened to simulated time. */
 export const minute = (count: number): Micros => ms(30_000 + count * 1000);
 
 export const PIECES = 2500;
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
 const SERVICES = ['pay', 'stock'] as const;
-/** Clients of each service. `REGULARS` of them are there before the sale. */
+/** Number of clients per service. `REGULARS` of them are already active before the sale. */
 const CLIENTS = 100;
 const REGULARS = 4;
-/** Requests a second, which is about 35 for each service. */
+/** The waiting room's admission rate in requests/s, which is about 35 per service. */
 const ROOM_RATE = 70;
 
 const numbers = Array.from({ length: CLIENTS }, (_, i) => i + 1);
@@ -40,7 +40,7 @@ const client = (id: string, of: string, city: string): ClientSettings => ({
   deadline: ms(850),
 });
 
-/** Each client stands for a line of customers, one a second. */
+/** Builds a service's background clients. Each models a stream of customers, one request per second. */
 const customers = (name: string, of: string, keyOf: (n: number) => string, amount: number) =>
   numbers.map((n): ClientSettings => ({
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),
@@ -60,7 +60,7 @@ const takenBack = (off: boolean, ...ids: string[]): Setting[] =>
   ids.map((id) => ({ path: `timeline.${id}.off`, value: off }));
 const SWITCHES = ['stock-to-ap', 'pay-to-ap', 'pay-to-cp'];
 
-/** A payer who got no answer taps once more. */
+/** Settings that make a client retry an unanswered payment once, with the same or a new request id. */
 export const tapAgain = (id: 'same' | 'new'): Setting[] => [
   { path: 'services.pay.retry.backoff', value: [ms(100)] },
   { path: 'services.pay.retry.id', value: id },

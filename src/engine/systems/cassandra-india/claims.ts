@@ -1,4 +1,4 @@
-/** Who is answered at each level in each partition, how long a write takes, and which levels protect a balance. */
+/** Expected results per consistency level: availability in each partition, write latency and balance safety. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import type { Intervention } from '../../scenario/types.ts';
@@ -28,7 +28,7 @@ export const READINGS = {
   'payment-p50': { ...median, change: 'pay' },
   'double-spends': { measure: 'breaches', invariant: 'no-double-spend', unit: 'count' },
   violations: { measure: 'violations', unit: 'count' },
-  // A payment can be debited before its payer is told, or without that, so the difference can be negative.
+  // May be negative, because a payment can be debited before it is acknowledged, or never acknowledged.
   'never-debited': {
     op: 'max',
     of: [
@@ -47,7 +47,10 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** Which of Mumbai and Delhi is answered in each of `PARTITIONS`. A level that is not listed answers both in all. */
+/**
+ * Shorthands for the table below, which lists the cities that get replies, per consistency level and partition.
+ * Unlisted levels always serve both.
+ */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
@@ -66,7 +69,10 @@ const cut = (name: string, at: number): Intervention => ({
   fibres: fibresOf(name),
 });
 
-/** A cell's run: the cut, and from 1 s after it one payment in Mumbai and then one in Delhi. */
+/**
+ * Builds a scenario variant that starts this partition and, from 1 s later, makes one payment in Mumbai and one in
+ * Delhi.
+ */
 const cell = (partition: string): Variant => ({
   timeline: [
     ...(partition === 'joined' ? [] : [cut(partition, 200)]),
@@ -114,7 +120,8 @@ const PAID = { at: ms(3500) };
 export const CLAIMS = [
   ...CELLS,
 
-  // 3 ms to the coordinator and back, and one round trip: none, 2.4 ms in the city, 42.4 to Delhi, 52.4 to Bengaluru.
+  // Expected write latency: 3 ms between client and coordinator, plus the round trip to the furthest replica needed
+  // (2.4 ms in the city, 42.4 to Delhi, 52.4 to Bengaluru).
   on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),

@@ -1,10 +1,10 @@
-/** The map `india` as one Cassandra cluster, with three replicas in each city. Each strategy is a consistency level. */
+/** The `india` topology as one Cassandra cluster with three replicas per city. Each strategy is a consistency level. */
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_CUTS, INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, NamedCut, Scenario, Setting } from '../../scenario/types.ts';
 import type { Untimed } from '../story.ts';
 
-/** From the fewest replicas that a request waits for to the most. */
+/** The consistency levels, ordered by how many replicas a request waits for, fewest first. */
 const LEVELS = [
   'ONE',
   'LOCAL_ONE',
@@ -37,7 +37,7 @@ const WALLETS_PER_CITY = 4;
 const wallet = (city: number, index: number) =>
   `family-${(city % CITIES.length) * WALLETS_PER_CITY + (index % WALLETS_PER_CITY) + 1}`;
 
-/** Eight in each city: four use its own wallets, and four those of the next city. */
+/** Eight background clients per city: four use that city's wallets, and four the next city's. */
 const CUSTOMERS = CITIES.flatMap((site, city) =>
   Array.from({ length: 2 * WALLETS_PER_CITY }, (_, index) => ({
     id: `crowd-${city * 2 * WALLETS_PER_CITY + index + 1}`,
@@ -48,7 +48,10 @@ const CUSTOMERS = CITIES.flatMap((site, city) =>
   })),
 );
 
-/** They start when the run ends, so that only the phones act until `CUSTOMERS_PAY` is set. */
+/**
+ * Background clients that are idle by default: their workloads start only at the run's end, unless the `CUSTOMERS_PAY`
+ * settings are applied.
+ */
 const customers = CUSTOMERS.map(({ id, site, host, shared }): ClientSettings => ({
   id,
   site,
@@ -73,7 +76,7 @@ export const CUSTOMERS_PAY: Setting[] = CUSTOMERS.flatMap(({ id }) => [
   { path: `clients.${id}.workload.end`, value: ms(57_000) },
 ]);
 
-/** Both users of each wallet are then in the same city. */
+/** Settings that put both clients of each wallet in the same city. */
 export const LOCAL_WALLETS: Setting[] = CUSTOMERS.filter(
   ({ shared, local }) => shared !== local,
 ).map(({ id, local }) => ({ path: `clients.${id}.workload.keys`, value: [local] }));
@@ -114,7 +117,7 @@ export const writes = (
   act: { kind: 'change', key: 'wallet', change: { kind, amount } },
 });
 
-// The customers take the place of generated traffic.
+// Drop the generated background clients (`crowd`), since `customers` replaces them.
 const { crowd: _, ...map } = india;
 
 export const cassandraIndia: Scenario = {

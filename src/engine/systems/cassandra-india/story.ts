@@ -24,7 +24,7 @@ export const STORY_READINGS: Readings = {
 const level = (name: string): Action => ({ kind: 'strategy', name });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 
-/** Meera and Kabir pay ₹700 from ₹600 in the same instant. It plays in slow motion for `slowFor` ms. */
+/** A demo in which clients Meera and Kabir pay ₹700 in total from ₹600 at once, slowed for `slowFor` ms. */
 const bothPay = (id: string, slowFor: number, captions: TryStep[], ending: Ending): Try => ({
   id,
   from: ms(1000),
@@ -41,7 +41,7 @@ const bothPay = (id: string, slowFor: number, captions: TryStep[], ending: Endin
 
 const DOUBLE_SPENT = [['double-spends', '>=', 1]] as const;
 
-/** Choosing a level replays the earlier payments at that level too. */
+/** Demo steps to pay at level `name`. Selecting a level also replays earlier payments at that level. */
 const payAt = (after: number, name: string): TryStep[] => [
   step(after, level(name)),
   step(after + 300, writes('meera', 'pay', 100)),

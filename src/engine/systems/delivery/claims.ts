@@ -10,7 +10,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   rain: { timeline: [STORM, HANDOVER], settings: RIDERS.flatMap((id) => sendsEvery(id, 20)) },
 };
 
-/** The distance that a rider covers in a measured time. */
+/** Converts a time metric to the distance in metres that a delivery rider covers in that time. */
 const metres = (time: Measurement): NamedReading => ({
   op: 'ratio',
   of: [time, 3600 / TRACK.speed],
@@ -22,7 +22,10 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/** Leaves out the time in which the partition is detected, and requests that are still open at its end. */
+/**
+ * Selects requests at the cut-off site (Andheri) during the partition, except in its first 0.5 s (not yet detected) and
+ * last 1 s (may finish after the heal).
+ */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -39,7 +42,7 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // Customers in Vashi watch Andheri's riders.
+  // Measured at Vashi, because its clients read the positions of the cut-off riders in Andheri.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
@@ -63,31 +66,33 @@ const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 
 export const CLAIMS = [
-  // A position is 0 to 5 s old, and 0.1 s on its way. A second is 6.94 m.
+  // Expected position error: a position is 0 to 5 s old plus 0.1 s in transit, and riders move 6.94 m/s.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
-  // 32 s of partition, and up to 5 s before it.
+  // Worst position error: the distance ridden in the 32 s partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
-  // Imran's last write through BKC is stamped a minute ahead, and wins against the next 12 or 13.
+  // A host's clock is a minute fast, so under last-write-wins an old position overrides the rider's next 12 or 13: he
+  // appears to jump back, freeze, then leap ahead.
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // The old position stays until Imran's next write. Asha looks in that time in about 7 runs of 10.
+  // With logical clocks an outdated position wins only until the rider's next write; his customer sees the jump back in
+  // about 7 of 10 runs.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
-  // Reads that are 3 s apart see a value of 5 s once or twice.
+  // A position changes every 5 s, so reads 3 s apart return it once or twice.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
-  // Nine customers read 10 or 11 times each.
+  // Expected reads on the cut-off side: nine clients, 10 or 11 reads each.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // 60 or 65 s, as seen by reads that are 3 s apart.
+  // The position freezes for 60 or 65 s, measured by reads that are 3 s apart.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),
   rain('rain-worst', 'rain-worst', [0, 165]),
-  // A quarter of the 300 that 25 riders send in a minute at 5 s.
+  // Writing every 20 s instead of every 5 s, 25 riders send 75 positions a minute instead of 300.
   rain('rain-writes', 'rain-writes', 75),
 ];

@@ -5,11 +5,11 @@ import type { ClientSettings, Intervention, Scenario } from '../../scenario/type
 import type { Setting, Workload } from '../../scenario/types.ts';
 import type { TrackSettings } from '../track.ts';
 
-/** Only the sites near the ride, so that the map is framed on it. */
+/** Use only the sites near the rider's route, so that the map zooms in on it. */
 const PLACES = ['bkc', 'andheri', 'vashi'];
 const FIBRES = mumbai.fibres.filter(({ a, b }) => PLACES.includes(a) && PLACES.includes(b));
 
-/** Imran reaches the middle of his 6.4 km after 44 s. */
+/** The tracked rider (client Imran), who reaches the middle of the 6.4 km route after 44 s. */
 export const TRACK: TrackSettings = {
   client: 'imran',
   watcher: 'asha',
@@ -44,7 +44,10 @@ const client = (
   },
 });
 
-/** A rider at `place`, who writes every 5 s, and a customer at the next place, who reads every 3 s. */
+/**
+ * Builds two clients: a rider at site `place` who writes every 5 s, and a customer at the next site who reads every 3
+ * s.
+ */
 function ride(n: number, place: number, rider = `rider-${n}`, customer = `customer-${n}`) {
   const key = `ride-${n}`;
   return {
@@ -79,7 +82,7 @@ export const SKEW = {
   host: 'bkc',
   offset: ms(60_000),
 } satisfies Intervention;
-/** From the middle of the ride on, Andheri's replica is the nearest. */
+/** Halfway along the route, the rider switches to Andheri's replica, which is then the nearest. */
 export const HANDOVER = {
   kind: 'move',
   at: ms(44_000),

@@ -5,11 +5,11 @@ import { CUT, HANDOVER, HEAL, SKEW, STORM, TRACK, sendsEvery } from './scenario.
 
 const strategy = (name: string): Action => ({ kind: 'strategy', name });
 const FAST: Action = { kind: 'speed', factor: 3 };
-// On the map, a cut or a storm's tag in the middle of the cable beside the route would cover Imran.
+// Draw the cut off-centre: a cut or storm label in the middle of the link would cover the rider's marker.
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
-/** Ends before the handover, while Imran and Asha are on different sides. */
+/** A partition demo that ends before the rider changes replica, while he and his customer are on different sides. */
 const partition = (id: string, first: Action[]): Try => ({
   id,
   from: ms(6000),
@@ -21,7 +21,7 @@ const partition = (id: string, first: Action[]): Try => ({
   ],
 });
 
-/** The faults of the variant `partition`, at the same times. */
+/** A clock skew demo with the same faults, at the same times, as the `partition` variant. */
 function skewedClock(id: string, first: Action[]): Try {
   const from = CUT.at - ms(4000);
   const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;

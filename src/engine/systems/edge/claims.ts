@@ -13,12 +13,12 @@ const cutOf = ({ fibres }: NamedCut): Variant => ({
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
   ],
-  // No like is under way when they are counted.
+  // Stop the like workloads at the heal, so that none is in flight when likes are counted.
   settings: [{ path: 'clients.like-*.workload.end', value: HEAL }],
 });
 const walletOnly = { service: 'wallets-*' };
 
-/** Asha pays ₹400 of their ₹600, and Ravi ₹300 so many milliseconds later. */
+/** A variant in which client Asha pays ₹400 from a shared ₹600, and client Ravi ₹300 `later` ms after. */
 const race = (later: number): Variant => ({
   only: walletOnly,
   timeline: [
@@ -48,7 +48,10 @@ const share = (filter: Filter): NamedReading => ({
   unit: 'share',
 });
 
-/** Leaves out the time in which the cut is detected, and requests that are still open at the repair. */
+/**
+ * The partition's time span, minus its first 0.5 s (not yet detected) and last 0.8 s (requests may finish after the
+ * heal).
+ */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
 const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
@@ -116,11 +119,15 @@ const on = (variant: string, strategy = 'home', at = COUNTED) => {
 const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
-/** The replica is 0.2 to 1.2 s old at the cut, so it lasts for 3.3 to 4.3 of the 38.7 s that are measured. */
+/**
+ * Expected availability of bounded-staleness reads at a cut-off replica: it answers until its data is 5 s old, which is
+ * about 4 s of the 38.7 s measured.
+ */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
 export const CLAIMS = [
-  // Twice 1.5 + 5 + 0.6 ms to the leader, and a round of 2.4 ms. Another region is 26 to 31 ms further away.
+  // Expected latency: a 14.2 ms round trip to the leader plus 2.4 ms to commit. A leader in another region is 26 to 31
+  // ms further each way.
   edgeOff('pay-median', [14, 22]),
   edgeOff('exact-near-median', [14, 22]),
   edgeOff('exact-far-median', [60, 90]),
@@ -140,10 +147,10 @@ export const CLAIMS = [
     cut('stalest', [0, 5000]),
     cut('wrong', 0),
   ]),
-  // At half speed, 5 s last for 10. Two clients read once a second, and their keys change as often.
+  // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // A write takes 41 ms from Ahmedabad to Lucknow.
+  // Both payments succeed: they are 20 ms apart, but a write takes 41 ms from Ahmedabad to Lucknow.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

@@ -1,17 +1,17 @@
-/** Four edges, three regions and a cloud, joined as a tree. Each kind of request is answered at another level. */
+/** Four edge sites, three regions and a cloud, linked as a tree. Each request type is served at a different tier. */
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Site, Workload } from '../../scenario/types.ts';
 import type { Untimed } from '../story.ts';
 
 const CLOUD = { id: 'hyderabad', lon: 78.4867, lat: 17.385 };
-/** `toCloud` is in milliseconds, one way. */
+/** The regional data centres. `toCloud` is the one-way latency to the cloud, in ms. */
 const REGIONS = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076, toCloud: 14 },
   { id: 'delhi', lon: 77.209, lat: 28.6139, toCloud: 17 },
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
-/** Its clients read the wallet that is paid from at `near`, in their own region, and that at `far`. */
+/** The edge sites. Their clients read the wallets used at sites `near` (same region) and `far` (another). */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
   { id: 'goa', lon: 73.8278, lat: 15.4909, home: 'mumbai', near: 'ahmedabad', far: 'chennai' },
@@ -34,7 +34,7 @@ const link = (a: string, b: string, millis: number) =>
 
 const dynamo = { heartbeat: ms(500), suspectAfter: ms(1500) };
 
-/** The centre's three hosts vote. All others are learners, which get the log once a second. */
+/** A Raft service whose voters are the three hosts of `centre`. All other hosts are learners, updated once a second. */
 const logIn = (centre: string, initial: ServiceSettings['initial'], reads: object) =>
   ({
     mode: 'cp',
@@ -81,7 +81,7 @@ const phone = (id: string, host: string, { service, key }: Focus): ClientSetting
   deadline: ms(800),
 });
 
-/** Makes one kind of request about once a second; by default a read. */
+/** Builds a client that sends one kind of request, by default a read, about once a second. */
 function asks(id: string, host: string, on: Focus, work?: Partial<Workload>): ClientSettings {
   const { key: _, ...client } = phone(id, host, on);
   const gaps = { start: ms(1500), gapMin: ms(850), gapMax: ms(1150) };
@@ -122,7 +122,7 @@ const CLOUD_OFF = {
   groups: [],
 };
 
-/** Half speed. An age is a difference of two readings of one clock, so an offset would change nothing. */
+/** Runs a host's clock at half speed. An offset would have no effect, as staleness is measured on one clock. */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 
 export const pays = (client: string, amount: number): Untimed<Intervention> => ({

@@ -24,7 +24,7 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // The prices are assumed: an order that is taken back, and a margin of 5 % on a missed sale.
+  // Prices are assumed: the cost of a cancelled order, and a 5% margin on a missed sale.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -71,7 +71,7 @@ export const VARIANTS: Record<string, Variant> = {
   sale: { only },
   calm: { only, timeline: [] },
   plenty: { only, settings: [PLENTY] },
-  // Chennai crashes while Asha's reservation is on its way, or just after.
+  // The Chennai host crashes while client Asha's stock reservation is in flight, or just after.
   crash: {
     only,
     timeline: [
@@ -84,7 +84,7 @@ export const VARIANTS: Record<string, Variant> = {
   cart: { only: { service: 'cart' } },
 };
 
-/** Ten seconds after the repair, which is more than the longest pause between retries. */
+/** Measure 10 s after the heal, which is longer than the longest retry backoff. */
 const SETTLED = { at: CUT.to + 10 * SECOND };
 type Row = Parameters<ReturnType<typeof claimsOn<typeof READINGS>>>;
 
@@ -100,11 +100,12 @@ function about(variant: string, strategy: string | null, ...rows: [Row[1], Row[2
 const AFTER_RESTART = { at: CRASH + 30 * SECOND };
 
 export const CLAIMS: Claim[] = [
-  // 28 of the sale's 30 s are cut: 46.7 of Hyderabad's 50 buyers, give or take 1.8.
+  // The partition covers 28 s of the 30 s sale, so it hits 46.7 ± 1.8 of Hyderabad's 50 buyers.
   ...about(
     'sale',
     null,
-    // A reservation that the cut catches halfway holds its phone until the repair, which comes after the sale.
+    // One item may stay unsold: if the partition interrupts its reservation, it is released only at the heal, after the
+    // sale has ended.
     ['sold', [59, 60]],
     ['sold-or-stranded', 60, { at: CUT.to - SECOND }],
     ['oversold', 0],
@@ -113,7 +114,8 @@ export const CLAIMS: Claim[] = [
     ['paid-without-order', 0],
     ['unfinished', 0],
   ),
-  // The 25 in Hyderabad who pay on delivery. The others are stopped by the payment, which stays under CP.
+  // Only the cut-off city's 25 cash-on-delivery buyers cause overselling; its other buyers cannot pay, as the payment
+  // service stays CP.
   ...about('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
   ...about('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
   ...about('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),

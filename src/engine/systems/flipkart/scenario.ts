@@ -14,13 +14,13 @@ export const SALE = { from: 10 * SECOND, to: 40 * SECOND };
 export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
-/** The checkout's keys begin with `stock:` as well, so that the page shows its buyers beside the stock. */
+/** The stock key. Checkout keys share its `stock:` prefix, so that the UI shows buyers beside the stock. */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
 const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
 
-/** Pays on delivery, so it needs no payment. A stage without a timeout retries after 1, 2, 4 and 8 s. */
+/** The cash-on-delivery saga, which has no payment step. A stage without a timeout retries after 1, 2, 4 and 8 s. */
 const CASH = {
   request: 'pay',
   calls: {
@@ -38,7 +38,7 @@ const CASH = {
       onTimeout: 'no-stock-reply',
     },
     ordering: { call: ['order'], onOk: 'ordered', onDeclined: 'no-stock-reply' },
-    // A retry of a declined reservation may still be on its way and succeed, so that is released too.
+    // Release even a declined reservation, because a retry of it may still be in flight and succeed.
     'sold-out': { call: ['release'], reply: 'insufficient', onOk: 'declined' },
     'no-stock-reply': { call: ['release'], reply: 'timed-out', onOk: 'cancelled' },
     ordered: { reply: 'ok' },
@@ -92,7 +92,7 @@ const every = (gap: number, key: string, more: Partial<Workload>): Workload => (
   ...more,
 });
 
-/** Each buys once, at a random moment of the sale. Every second one pays on delivery. */
+/** Background clients that each buy once, at a random time in the sale. Every second one pays on delivery. */
 const BUYERS = Array.from({ length: 150 }, (_, i) => {
   const id = `buyer-${i + 1}`;
   const key = (i % 2 === 0 ? ONLINE : ON_DELIVERY) + id;
@@ -121,7 +121,7 @@ const keysAt = (city: string): string[] =>
     ({ key, workload }) => key ?? workload!.keys[0]!,
   );
 
-/** Meera and three buyers in each city cannot afford the phone. */
+/** Initial balances. Client Meera and three buyers per city have too little to buy the item on sale. */
 const BALANCES = CITIES.flatMap((city) =>
   keysAt(city)
     .filter((key) => !key.startsWith(ON_DELIVERY))

@@ -7,7 +7,7 @@ const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
 const repair = { kind: 'repair' } as const;
 const underAp = step(0, { kind: 'mode', mode: 'ap' });
 
-/** The sale with Hyderabad cut off. The repair comes when the last buyer there has been answered. */
+/** A demo of the sale with Hyderabad cut off, healed once the last buyer there has had a reply. */
 const sale = (id: string, ...first: TryStep[]) => ({
   id,
   from: CUT.from,
@@ -19,7 +19,7 @@ const sale = (id: string, ...first: TryStep[]) => ({
     step(1000, buys('ravi'), `try.${id}.1`),
     step(5000, { kind: 'speed', factor: 3 }),
     step(31_000, repair, `try.${id}.2`),
-    // Leaves time for the last retry of a compensation.
+    // Wait long enough for the last retry of a saga compensation.
     step(35_000),
   ],
 });

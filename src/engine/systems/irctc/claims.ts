@@ -22,7 +22,7 @@ const RETRIED: Reading = {
   ],
 };
 
-/** The prices are assumed: compensation for a berth that is taken back, and the fare of an empty one. */
+/** This case study's metrics. Prices are assumed: compensation for a revoked berth, and an empty berth's fare. */
 export const READINGS = {
   confirmed: { ...CONFIRMED, unit: 'count' },
   'sold-twice': {
@@ -46,7 +46,7 @@ export const READINGS = {
   'last-berth': { measure: 'completionTime', since: TEN_O_CLOCK, outcome: 'ok', unit: 'ms' },
 } as const satisfies Readings;
 
-/** After the last retry of anybody who was not cut off, and before the repair. */
+/** The measurement time: after the last retry of any client that was not cut off, but before the heal. */
 export const SETTLED = REPAIR - 1;
 
 type Expected = Range | number;
@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // However often somebody tapped, a berth is taken for each yes and for nothing else.
+    // However often clients retry, exactly one berth is taken per confirmed booking.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];
@@ -80,7 +80,7 @@ export const CLAIMS = [
     },
     { 'mumbai-answered': 0, 'sold-twice': 0 },
   ),
-  // The room knows nothing of berths, so all 240 go through it: 9.6 s at 25 a second.
+  // The waiting room admits all 240 clients even after berths run out, which takes 9.6 s at 25 per second.
   ...outcome(
     'room',
     { confirmed: 60, 'sold-twice': 0, 'retried-share': [0, 0.02], 'last-answer': [9500, 10_000] },
@@ -92,13 +92,13 @@ export const CLAIMS = [
     [2400, 3500],
     { at: SETTLED },
   ),
-  // Chennai has 12 people for 15 berths.
+  // Three berths stay unsold, because Chennai has only 12 clients for its quota of 15.
   ...outcome(
     'split',
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },
     { 'mumbai-answered': 72, 'sold-twice': 0 },
   ),
-  // Delhi's replica also takes every other centre's bookings and three acknowledgements for each of its own.
+  // Some clients have to retry, because Delhi's replica must process every other centre's bookings as well as its own.
   ...outcome(
     'later',
     {

@@ -32,7 +32,7 @@ const centre = (id: string, berths: number): ServiceSettings => ({
   serviceMicros: ms(10),
   initial: { [KEY]: berths },
   keys: { [KEY]: { kind: 'ledger', join: 'merge', unit: 'seats' } },
-  // The machine that people ask times out first, and so becomes the leader.
+  // The host that clients contact times out first, and so becomes the Raft leader.
   raft: { start: { [`${id}-1`]: { elapsed: ms(300) } } },
   retry: { backoff: [1000, 2000, 4000, 8000].map(ms), id: 'same' },
 });
@@ -46,7 +46,7 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/** The gap is as long as the rush, so each person asks once. */
+/** A workload whose request gap equals the length of the rush, so each client sends exactly one request. */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: TEN_O_CLOCK,
@@ -59,7 +59,7 @@ const ONE_TAP = {
   payMax: 1,
 };
 
-/** Sets a field of everybody in a city. */
+/** Settings that assign one field of every client in a city. */
 const everybody = (
   { id, phone }: (typeof CENTRES)[number],
   field: string,
@@ -74,7 +74,7 @@ const ASK_OWN_CENTRE = OTHERS.flatMap((city) => everybody(city, 'host', `${city.
 
 const MUMBAI_CABLES = ['mumbai-delhi', 'mumbai-chennai'];
 
-/** Mumbai is cut off from just before ten until `REPAIR`. */
+/** Settings that cut Mumbai off from just before booking opens until `REPAIR`. */
 export const CUT_MUMBAI: Setting[] = [
   { path: 'timeline.cut.off', value: false },
   { path: 'timeline.repair.off', value: false },
@@ -107,7 +107,7 @@ export const irctc: Scenario = {
     ),
   ],
   hosts: CENTRES.flatMap(({ id }) => hostsIn(id)).map((id) => ({ id, site: id })),
-  // The other centres have berths of this train only under `split`.
+  // Only Delhi's service starts with berths; the other centres get a quota under the `split` strategy.
   services: Object.fromEntries(
     CENTRES.map(({ id, service }) => [service, centre(id, service === 'train' ? BERTHS : 0)]),
   ),

@@ -6,7 +6,7 @@ import { CUT_MUMBAI, TEN_O_CLOCK } from './scenario.ts';
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 const CUT = step(0, { kind: 'settings', settings: CUT_MUMBAI }, 'say.cut');
 
-/** Starts half a second before ten, and plays the rush itself in slow motion. */
+/** A demo that starts 0.5 s before booking opens, and plays the rush in slow motion. */
 const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
   from: TEN_O_CLOCK - ms(500),

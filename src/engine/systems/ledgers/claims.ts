@@ -1,4 +1,4 @@
-/** Who is answered under each protocol while Delhi is cut off, and which answers still hold after the repair. */
+/** Expected results per protocol: who gets replies while Delhi is cut off, and which survive the heal. */
 import type { Filter, Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -28,7 +28,7 @@ const answered = (filter: Filter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/** 1 if the reading is above 0. Its mean is the share of runs in which it is. */
+/** A metric that is 1 if `reading` is above 0, so its mean is the fraction of runs in which that happens. */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;
@@ -39,7 +39,8 @@ export const READINGS = {
   'delhi-paid': count(paid({ site: 'delhi' })),
   'south-paid': count(paid({ site: SOUTH })),
   'delhi-answered': count(answered({ site: 'delhi' })),
-  // If the leader was in Delhi, the south may still be electing one when the payments begin.
+  // Availability of the southern cities from 13 s on, which skips the election needed if the leader was in cut-off
+  // Delhi.
   'south-settled': { measure: 'availability', site: SOUTH, from: ms(13_000), unit: 'share' },
   answered: count(answered()),
   'anybody-answered': ifAny(answered()),
@@ -111,11 +112,12 @@ export const CLAIMS = [
   votes('votes-no-fork', 'forked-blocks', 0),
   on('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
 
-  // Delhi mines a block every 4.7 s, so 10.7 in the last 50 s of the partition, and at least 6 in 96 % of runs.
+  // In 96% of runs the cut-off side (Delhi) mines the 6 blocks that confirm its payments, so every wallet is spent
+  // twice.
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // The shorter of two chains with Poisson lengths of mean 12.9 and 17.1.
+  // Discarded blocks: the shorter of two forks, whose lengths are Poisson with means 12.9 and 17.1.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
@@ -123,6 +125,6 @@ export const CLAIMS = [
   on('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
 
   on('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
-  // 37 families have a member in each of the two cities.
+  // At most 37 double spends: that many wallets have a client in both Delhi and Bengaluru.
   on('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
 ];

@@ -1,4 +1,4 @@
-/** Family wallets on seven machines in three cities. Each strategy is a way to agree on the order of payments. */
+/** Shared wallets on seven hosts in three cities. Each strategy is a different protocol for ordering payments. */
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
@@ -10,7 +10,7 @@ const SOUTH = ['mumbai-1', ...BENGALURU];
 const HOSTS = ['mumbai-1', ...DELHI, ...BENGALURU];
 const cityOf = (host: string) => host.slice(0, -2);
 
-/** Mumbai's only machine stands at the city's hub. */
+/** Mumbai has a single host, located at the city's hub site. */
 const SITES = ['mumbai', 'delhi', 'bengaluru', ...DELHI, ...BENGALURU];
 
 export const FAMILIES = 50;
@@ -25,7 +25,7 @@ const client = (id: string, host: string) => ({
   access: CITY_ACCESS,
 });
 
-/** Pays once, between 11 and 20 s, so much that the wallet cannot cover a second such payment. */
+/** Builds a client that pays once, between 11 and 20 s, an amount that its wallet cannot cover twice. */
 const member = (id: string, host: string, wallet: string): ClientSettings => ({
   ...client(id, host),
   deadline: ms(55_000),
@@ -60,7 +60,7 @@ export const DELHI_OFF = ['mumbai-delhi', 'delhi-bengaluru'];
 export const ONE_RACK = ['delhi-1-link'];
 export const [CUT_AT, REPAIRED_AT] = [ms(10_000), ms(70_000)];
 
-/** Delhi and Bengaluru do not hear each other. Both hear Mumbai. */
+/** Blocks messages between Delhi and Bengaluru; both can still reach Mumbai. */
 export const ONLY_THROUGH_MUMBAI: Action = {
   kind: 'block',
   pairs: DELHI.flatMap((a) =>

@@ -25,7 +25,7 @@ const protocol = (name: string): Action => ({ kind: 'strategy', name });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 const set = (...settings: Setting[]): Action => ({ kind: 'settings', settings });
 
-/** Delhi is cut off 1 s into the try. A second later Kabir and Divya pay ₹700 from their ₹500. */
+/** A demo that cuts Delhi off after 1 s. At 2 s, clients Kabir and Divya pay ₹700 in total from a shared ₹500. */
 const bothPay = (id: string, strategy: string, steps: TryStep[], ...first: TryStep[]): Try => ({
   id,
   from: ms(9000),
@@ -80,7 +80,7 @@ export const STORY: SystemStory = {
       endings: [{ if: UNDONE, say: 'end.deeper' }],
     },
     {
-      // It ends before the partition and the families' payments begin.
+      // This demo ends before the scenario's partition and background payments begin.
       id: 'byzantine',
       from: ms(200),
       steps: [

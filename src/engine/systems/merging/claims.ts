@@ -56,7 +56,7 @@ export const CLAIMS = [
   // Concurrently typed words do not interleave, because character ids decide their order, not time.
   merged('page-whole', 'pages-whole', ALL),
   backwards('page-backwards', 'pages-whole', ALL),
-  // Each city sells every seat to its own buyers.
+  // Each city sells the full stock of seats to its own buyers, so the merged counter goes negative.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
   // If only one city has buyers, it sells only its own share of the seats; the other cities' shares stay unsold.

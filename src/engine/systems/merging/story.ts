@@ -55,8 +55,8 @@ const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
 /**
- * A demo start time chosen so that the likes stop during the partition, and all replicas settle on one number
- * after it heals.
+ * Start time for a demo in which clients stop sending likes during the partition, so that the count stays fixed once
+ * the replicas converge.
  */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 

@@ -31,7 +31,7 @@ export const READINGS = {
     ],
     unit: 'count',
   },
-  // Of the orders from before the cut; later ones are still waiting their turn at the repair.
+  // Time to finish the orders placed before the cut. Later orders are excluded: they are still queued at the heal.
   'caught-up': { measure: 'completionTime', to: 'partition', since: 'heal', unit: 'ms' },
 } as const satisfies Readings;
 
@@ -41,7 +41,7 @@ const off = (callee: string, from: number, to: number): Variant => ({
     { kind: 'heal', at: to * SECOND, fibres: lineOf(callee) },
   ],
 });
-/** Adds a delay to each message between the desk and a callee, in both directions. */
+/** Adds a delay to each message between the ordering service's site (`desk`) and `callee`, both ways. */
 export const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
 
@@ -50,7 +50,7 @@ export const VARIANTS: Record<string, Variant> = {
   'orders-off': off('orders', 20, 25),
   'pay-off': off('pay', 35, 45),
   'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
-  // As datagrams, a refund that is sent after the congestion overtakes a charge that was sent during it.
+  // Use datagrams, so that a refund sent after the congestion overtakes a charge sent during it.
   'pay-congested': {
     settings: [{ path: 'transport', value: 'datagram' }],
     timeline: [
@@ -85,25 +85,25 @@ export const CLAIMS: Claim[] = [
     ['unpaid-lunch', 0],
     ['extra-points', 0],
   ),
-  // No test on a calm day finds either kind of dual write.
+  // Without faults, neither dual-write strategy shows its flaw.
   ...about(null, 'dual-write', ...NO_VICTIM),
   ...about(null, 'charge-first', ...NO_VICTIM),
-  // Ten orders a second, for 5 s.
+  // Expected orders charged but never cooked: 10 orders/s x 5 s with the kitchen cut off.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
-  // Routes take 0.2 s to come back, and the outbox retries every second.
+  // Catch-up time: routes recover 0.2 s after the heal, and the outbox retries every second.
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
-  // One in five is refunded, because the dish is sold out.
+  // Of the orders that get no reply, four in five are cooked but never recorded; the fifth is sold out and refunded.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
-  // Charged in the 5 s before the cut, and sold out: 10 a second x 5 s x 1/5.
+  // Lost refunds: sold-out orders charged in the 5 s before the cut, 10 orders/s x 5 s x 1/5.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // Orders from 40 to 42 s: all three attempts of their charge are delayed, and no attempt of their refund is.
-  // They are 21.8 on average, not 20: the diners start within 7 s and return every 6 s, so orders come in waves.
+  // Orders placed from 40 to 42 s are charged but get no lunch, as the refund overtakes the delayed charge. Orders come
+  // in waves, so the mean is 21.8 rather than 20.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),
-  // The first retry comes after 1 s, and the reply after 1.2 s.
+  // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.
   ...about('slow-points', 'no-key', ['share-rewarded-twice', 1]),
   ...about('slow-points', 'no-key-patient', ['extra-points', 0]),
   ...about('slow-points', null, ['extra-points', 0]),

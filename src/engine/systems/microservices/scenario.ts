@@ -1,6 +1,6 @@
 /**
- * A lunch order through five small services. Each has one host and keeps its own data correctly; what goes wrong
- * lies between them, and each such mistake is one strategy.
+ * A lunch order across five microservices. Each has one host and is correct in itself; the bugs lie in the calls
+ * between them, and each strategy enables one such bug.
  */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
@@ -9,11 +9,14 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** Every service has one key for each diner. The prefix makes the page call it an account at `pay`. */
+/**
+ * Prefix of customers' keys in every service. The UI labels a key that starts with `pay:` as an account at the `pay`
+ * service.
+ */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 
-/** A pause longer than the timeout, so the call is sent only once. */
+/** The backoff is longer than the timeout, so the call is sent only once. */
 const ONCE = { timeout: SECOND, backoff: [60 * SECOND] };
 
 const cooking = {
@@ -31,7 +34,7 @@ const charging = {
   onTimeout: 'refunding',
 };
 
-/** The lunch cannot be undone, so it comes after every other step that may be declined. */
+/** The order saga. Cooking cannot be undone, so it comes after every other step that may be declined. */
 const ORDER: FlowTable = {
   request: 'pay',
   calls: {
@@ -58,7 +61,7 @@ const ORDER: FlowTable = {
     cancelling: { call: ['cancel'], onOk: 'cancelled' },
     served: { reply: 'ok' },
     cancelled: { reply: 'returned' },
-    // Only the wrong settings reach the stages below.
+    // The stages below are reached only under the deliberately faulty strategies.
     unconfirmed: { reply: 'ok' },
     'charging-first': { ...charging, onOk: 'saving-last' },
     'saving-last': {
@@ -93,7 +96,7 @@ const diner = (id: string): ClientSettings => ({
 
 const CROWD = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
 const DINERS = ['meera', 'kabir', ...CROWD];
-/** Each diner always orders the same dish. Kabir's is sold out, and so is that of one in five others. */
+/** True if this client's dish is sold out: that of client Kabir, and of one in five background clients. */
 const isSoldOut = (id: string): boolean => id === 'kabir' || CROWD.indexOf(id) % 5 === 4;
 
 const service = (host: string, keys: KeySettings, first: (diner: string) => number) => ({
@@ -105,7 +108,7 @@ const service = (host: string, keys: KeySettings, first: (diner: string) => numb
 });
 const counting = { kind: 'account', unit: 'count' } as const;
 
-/** The callees lie below the desk, from west to east in the order of the steps. */
+/** On the map, the called services lie below the caller (`desk`), west to east in the order of the saga's steps. */
 const SITES = [
   { id: 'desk', lon: 72.885, lat: 19.135 },
   { id: 'orders', lon: 72.852, lat: 19.117 },

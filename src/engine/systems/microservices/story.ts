@@ -28,7 +28,7 @@ const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = (callee: string) => ({ kind: 'cut', fibres: lineOf(callee) }) as const;
 const repair = { kind: 'repair' } as const;
 
-/** Starts at 12 s, when all diners have begun to order. */
+/** Builds a demo that starts at 12 s, when all background clients have begun to order. */
 const tryOf = (id: string, diner: string, host: string, ...steps: TryStep[]) => ({
   id,
   from: ms(12_000),

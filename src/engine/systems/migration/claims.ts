@@ -6,7 +6,7 @@ import { claimsOn } from '../system.ts';
 import type { Claim, Variant } from '../system.ts';
 import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
 
-/** The link to the new sites is cut for 10 s. */
+/** A variant that cuts the link to the new sites for 10 s, starting at `at`. */
 const cutFrom = (at: Micros): Variant => ({
   timeline: [
     ...migration.timeline,
@@ -22,7 +22,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   slow: { settings: SLOW_MACHINES },
 };
 
-/** Confirmed payments that the application has given up sending, and that the new database lacks. */
+/** Selects acknowledged payments that the new database lacks and the application no longer retries. */
 const ONLY_OLD = {
   outcome: 'ok',
   stage: 'given-up',
@@ -45,7 +45,7 @@ export const READINGS = {
   median: { ...payments, last: 3 * SECOND },
   'median-before': { ...payments, to: MOVE },
   slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
-  // After the move a request takes up to 65 ms, unless it was held.
+  // Counts requests delayed by the cut-over, as those slower than 70 ms. A normal request takes at most 65 ms.
   held: {
     op: 'minus',
     of: [
@@ -59,7 +59,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** The moments at which claims are measured. */
+/** The times at which expected results are measured. */
 const AT = {
   unrepaired: MOVE - 2 * SECOND - 1,
   repaired: MOVE - ms(1300),
@@ -85,13 +85,14 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // 60 requests a second for 11.7 s: those of the last 0.3 s are held until the copy is done.
+  // Expected unanswered requests: 60 a second for 11.7 s of the 12 s copy. Those in its last 0.3 s are queued and then
+  // answered.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
-  // 30 payments a second for 20 s, which Mumbai never gets.
+  // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
-  // No test on a calm day finds the fault of dual writes.
+  // Without faults, dual writes lose nothing, so their flaw stays hidden.
   ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
-  // 30 payments a second for 10 s, of Rs 55 on average.
+  // Expected loss: 30 payments/s during the 10 s cut, of Rs 55 on average.
   ...about(
     'cut-before',
     'dual-writes',
@@ -111,15 +112,15 @@ export const CLAIMS: Claim[] = [
   ),
   // At least an ordinary payment after the move; at most one that was also held for the 0.3 s of `gather`.
   ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
-  // The backlog is shipped with the next batch, and then the lag is at most one interval again.
+  // Replication lag grows to 10 s during the 10 s partition, and is back to one batch interval after the heal.
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
   ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
   ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
-  // The cut-over is called off, as the latency shows: 2 to 4 ms of access, and 5 ms of disk.
+  // The cut-over is aborted, so latency stays local: 2 to 4 ms of network access plus 5 ms of disk.
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
-  // 20 inputs a second, for 60 requests.
+  // The new hosts are overloaded: they handle 20 inputs/s but get 60 requests/s.
   ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
-  // Two elections: after the change of mode, and when Mumbai stops voting.
+  // Requests go unanswered during two elections: after the mode switch, and when Mumbai stops voting.
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...about('calm', 'in-place', 'back', ['lost', 0]),
 ];

@@ -4,7 +4,7 @@ import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The database that moves. Dual writes use the services `app`, `old` and `new` instead. */
+/** The service being migrated. The dual-write strategy uses the services `app`, `old` and `new` instead. */
 export const SERVICE = 'wallets';
 const OLD = ['mumbai'];
 const NEW = ['hyderabad', 'chennai', 'bengaluru'];
@@ -16,16 +16,16 @@ const SITES = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
 
-/** The only cable between the old site and the new ones. */
+/** The only link between the old site and the new ones. */
 export const LINK = ['mumbai-hyderabad'];
 
 const link = (a: string, b: string, millis: number) =>
   cable(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
 
 export const MOVE = 15 * SECOND;
-/** Copying 120 wallets at ten a second. */
+/** Time to copy the database: 120 wallets at ten per second. */
 export const COPY = 12 * SECOND;
-/** The way back is taken this long after the new database has opened. */
+/** The migration is rolled back this long after the new database starts serving. */
 export const TRIAL = 20 * SECOND;
 
 export const walletOf = (person: string): string => `wallet-${person}`;
@@ -43,7 +43,7 @@ const person = (id: string): ClientSettings => ({
   deadline: SECOND,
 });
 
-/** The application debits the old database, confirms, and then sends the debit to the new one, once. */
+/** Dual write: debit the old database, acknowledge, then send the debit to the new one without retries. */
 const DUAL_WRITE: FlowTable = {
   request: 'pay',
   calls: { old: { act: 'take', service: 'old' }, new: { act: 'take', service: 'new' } },
@@ -53,7 +53,7 @@ const DUAL_WRITE: FlowTable = {
     'to-new': {
       call: ['new'],
       reply: 'ok',
-      // A pause longer than the timeout, so there is no second attempt.
+      // The backoff is longer than the timeout, so there is no second attempt.
       timeout: SECOND,
       backoff: [60 * SECOND],
       onOk: 'in-both',
@@ -70,10 +70,10 @@ const service = SERVICE;
 const OPEN = MOVE + COPY;
 const TO_NEW = { host: 'hyderabad', hosts: NEW };
 
-/** Each strategy's steps: the move, and then the way back. */
+/** Each strategy's timeline: the migration, and then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // Mumbai refuses everything for the time of the copy, and then sends the others a snapshot.
+    // The old host (Mumbai) refuses all requests during the copy, then sends the new hosts a snapshot.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
@@ -131,7 +131,7 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // These three are idle except under dual writes. They come first, as the map shows a host's first service.
+    // Services `old`, `new` and `app` serve only dual writes. They come first, as the map shows a host's first service.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {
@@ -155,7 +155,7 @@ export const migration: Scenario = {
   shown: { service: SERVICE, key: walletOf('asha') },
   clients: [
     { ...person('asha'), key: walletOf('asha') },
-    // 60 requests a second, half of them payments.
+    // Background clients: 60 requests/s in total, half of them payments.
     ...CUSTOMERS.map((id): ClientSettings => ({
       ...person(`customer-${id}`),
       workload: {

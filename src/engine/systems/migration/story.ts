@@ -12,19 +12,19 @@ const pays: Action = {
   act: { kind: 'change', key, change: { kind: 'pay', amount: 500 } },
 };
 
-/** Milliseconds from the start of the run to the move. */
+/** Milliseconds from the start of the run to the migration. */
 const move = MOVE / 1000;
 const opened = move + COPY / 1000;
 const trial = TRIAL / 1000;
 
-/** `from` and the steps' times are in milliseconds from the start of the run. */
+/** Builds a demo. `from` and the steps' times are in milliseconds from the start of the run. */
 const tryOf = (id: string, from: number, ...steps: TryStep[]) => ({
   id,
   from: ms(from),
   steps: steps.map((one) => ({ ...one, after: Math.max(0, one.after - ms(from)) })),
 });
 
-/** The link is cut for 8 s before the move, and Asha pays meanwhile. */
+/** Demo steps that cut the link for 8 s before the migration, while client Asha pays. */
 const outage = (id: string): TryStep[] => [
   step(4000, { kind: 'cut', fibres: LINK }),
   step(8000, pays, `try.${id}.1`),

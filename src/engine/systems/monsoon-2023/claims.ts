@@ -38,7 +38,8 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // The payment service stays in CP mode, so its one client in Andheri is refused for 75 of 178 s.
+    // The payment service stays in CP mode, so its one client at the cut-off site (Andheri) is refused for 75 of the
+    // run's 178 s.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
@@ -48,8 +49,8 @@ export const CLAIMS = [
   // Only one link is cut, so traffic is rerouted through Vashi.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // Andheri is refused for 25 of 178 s. In the 50 s of AP mode, its four clients make 100 writes that only its
-  // replica has.
+  // The cut-off site is refused for 25 of 178 s. It then runs in AP mode for 50 s, and the roughly 100 writes that it
+  // accepts are lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
   // Without a mode switch, Andheri is refused for 75 of 178 s.
@@ -58,8 +59,7 @@ export const CLAIMS = [
   // Andheri is refused for only 10 of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // This strategy uses a max-register, which is not checked for linearizability, so there is no claim about
-  // violations.
+  // This strategy's max-register is not checked for linearizability, so violations are not asserted.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

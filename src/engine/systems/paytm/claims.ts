@@ -58,7 +58,8 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // The three terms are computed independently: from replies, from balances, and per payment.
+  // A cross-check that should be 0: rupees acknowledged, minus rupees debited, minus the mismatches found payment by
+  // payment.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -81,30 +82,30 @@ export const CLAIMS = [
   merged('merge-quick', 'within-5-ms', [0.99, 1]),
   lastWriteWins('lww-answered', 'wallet-availability', 1),
   lastWriteWins('lww-quick', 'within-5-ms', [0.99, 1]),
-  // The two family members each pay Rs 200 from a balance of Rs 300. Both succeed, leaving -100.
+  // The two clients sharing a wallet each pay Rs 200 from its Rs 300. Both succeed, leaving -100.
   merged('merge-family-paid', 'family-paid', 2),
   merged('merge-family-left', 'family-balance', -100),
   // The later write wins, and includes only its own payment.
   lastWriteWins('lww-family-paid', 'family-paid', 2),
   lastWriteWins('lww-family-left', 'family-balance', 100),
   lastWriteWins('lww-family-lost', 'family-lost-rupees', 200),
-  // Only the southern side, where Divya is, has a majority.
+  // Client Divya's payment succeeds, because her side of the partition (the south) has the majority.
   majority('cp-divya-paid', 'divya-paid', 1),
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Few overdrafts: only 20 wallets are used on both sides of the partition. Each has about Rs 380 when it starts,
-  // and two clients spend about Rs 180 each.
+  // Few wallets are overdrawn: only 20 are used on both sides of the partition, and each holds about Rs 380 while its
+  // two clients spend about Rs 180 each.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
   // Only two cities pay from each wallet, so an overdraft cannot exceed one city's limit.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
-  // Lost rupees: 20 wallets x 3 payments x Rs 60, minus declined payments, plus a few concurrent ones outside the
-  // partition.
+  // Last-write-wins discards one side's payments in the partition: roughly 20 shared wallets x 3 payments x Rs 60.
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // A city's share, a fifth of Rs 380, covers one payment of Rs 60, seldom two.
+  // Many payments are refused in the partition: each city may spend only a fifth of a wallet's Rs 380, usually enough
+  // for one Rs 60 payment.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
   // Most refusals are due to an exhausted share, not an insufficient balance.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),

@@ -50,7 +50,7 @@ export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
 /** Maximum rupees that a city may approve from one wallet before all other cities have confirmed them. */
 export const LIMIT = 300;
-/** Stands for NEFT's half-hour batch interval. */
+/** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
@@ -79,7 +79,7 @@ const person = (id: string, way: Way, city: string): ClientSettings => ({
   deadline: way === 'cards' ? 5 * SECOND : 2 * SECOND,
 });
 
-/** The two named clients from south to north, the order in which their phones appear beside the map. */
+/** The two user-driven clients, from south to north, the order of their phone screens beside the map. */
 const FAMILY = [
   ['divya', 'bengaluru'],
   ['kabir', 'delhi'],

@@ -39,7 +39,7 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** Without a fixed speed, playback would slow down whenever a sale or an order is retried. */
+/** A demo step that fixes playback at real time. Automatic speed would slow down at every retried request. */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
@@ -61,8 +61,7 @@ const WALLET_ENDINGS: readonly Ending[] = [
 ];
 
 /**
- * A demo in which both named clients pay. Divya pays once the southern side has had time to elect a leader, if it
- * needs one.
+ * A demo in which clients Kabir and Divya both pay. Divya waits until the southern side has had time to elect a leader.
  */
 const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   id,
@@ -112,7 +111,7 @@ export const STORY: SystemStory = {
     },
     {
       id: 'neft',
-      // Divya's order is settled in the batch at 10 s, Kabir's in the batch at 20 s.
+      // This start time makes the demo's two bank transfers settle in different batches, at 10 s and 20 s.
       from: ms(6000),
       view: { service: 'neft', key: ACCOUNT },
       host: 'delhi',
@@ -132,14 +131,14 @@ export const STORY: SystemStory = {
     {
       id: 'crowd',
       ...WALLETS,
-      // Shared by Delhi and Bengaluru. With the page's first seed, the two overdraw it.
+      // Show a wallet used from both Delhi and Bengaluru, which they overdraw with the app's default seed.
       view: { service: 'wallet', key: `${WALLET}-32` },
       from: CUT.from,
       steps: [
         step(0, { kind: 'speed', factor: 4 }),
         cut,
         step((CUT.to - CUT.from) / 1000, repair, 'try.crowd.1'),
-        // The batch at 60 s pays the last orders.
+        // Wait for the batch at 60 s, which settles the last bank transfers.
         step(36_000),
       ],
       endings: WALLET_ENDINGS,

@@ -58,8 +58,8 @@ export const CLAIMS = [
   wholeCp('whole-cp-behind', 'stale-reads', 0),
   wholeAp('whole-ap-answered', 'read-availability', 1),
   wholeAp('whole-ap-slowest', 'slowest-read', [0, 5]),
-  // Few stale reads: an announcement reaches the other boards in 8 to 24 ms, so each of the 11 announcements
-  // causes about 0.1.
+  // Few reads are stale: each of the 11 announcements reaches all replicas within 24 ms, and a read rarely falls in
+  // that window.
   wholeAp('whole-ap-behind', 'stale-reads', [0, 6]),
   // Expected requests: 8 passengers × 19.5 s ÷ one read every 2.5 s.
   cutCp('cut-cp-north-asked', 'north-requests', [50, 75]),

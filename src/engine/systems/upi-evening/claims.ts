@@ -14,7 +14,7 @@ const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to:
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
   'bystander-availability': { measure: 'availability', ...bystanders, unit: 'share' },
-  // 50.001 picks the upper of two middle values, matching the median that the page shows.
+  // Percentile 50.001 picks the upper of two middle values, as the median shown in the UI does.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'timed-out': { measure: 'requests', ...timedOut, unit: 'count' },
   'timed-out-since-cut': { measure: 'requests', ...timedOut, from: 'partition', unit: 'count' },
@@ -48,15 +48,15 @@ export const CLAIMS = [
   // A payment takes three commits of 24 to 28 ms, two calls to banks, and 5 ms of service time for each of nine
   // messages, at a load of 12 payments/s.
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // 8 payments/s involve the bank that is cut off for 30 s. The payment switch retries 11 s after a call, within
-  // the 15 s client deadline, so payments from the partition's last 11 s do not time out. That leaves 8 × 19.
+  // Expected timeouts: 8 payments/s x 19 s. The bank is cut off for 30 s, but payments from the last 11 s are saved by
+  // a retry after the heal.
   cut('cut-pending', 'timed-out', [115, 190]),
   // About half of the timed-out payments are paid in the end: those in which the cut-off bank is the payee's
   // rather than the payer's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // Worst case: the switch retries just before the heal, 15 s after the bank fell silent, and its next retry is 20
-  // s later.
+  // The last payment resolves about 20 s after the heal: a retry just before the heal fails, and the backoff is then 20
+  // s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created even during the partition, because money debited but not yet credited counts as in
   // transit.
@@ -73,16 +73,17 @@ export const CLAIMS = [
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
   }),
-  // 8 payments/s get through until the first timeout at 6 s; after that the circuit breaker allows only one trial
-  // payment at a time.
+  // Only payments from the partition's first 6 s (8 a second) time out in bulk; the circuit breaker then opens and lets
+  // one through at a time.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
   // No client times out: without a yes vote the coordinator aborts after 6 s, whatever the bank replies later.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // About one payment is in doubt at the cut: 8 payments/s × the 140 ms that a bank stays prepared (its vote's
-  // trip to the switch, a commit per vote, queueing and the trip back).
+  // Expected in-doubt payments when the partition starts: 8 payments/s x the 140 ms that a bank waits for the two-phase
+  // commit decision, or about one.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // For 30 s, 4 payments/s of Rs 255 each are credited, lose their reply, and are also refunded.
+  // Money is created: for 30 s, 4 payments/s of Rs 255 are credited to the payee and, as the reply is lost, also
+  // refunded to the payer.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),

@@ -104,8 +104,8 @@ export const CHECKS = {
 } as const satisfies Record<string, Checks>;
 
 /**
- * The circuit breaker opens after five timeouts in a row, and allows one trial 5 s after the latest timeout.
- * Payments under way keep timing out, so the first trial comes more than 5 s after it opens.
+ * The circuit breaker opens after five timeouts in a row, and lets one trial request through 5 s after the most recent
+ * timeout.
  */
 export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 

@@ -82,7 +82,8 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // The switch retries 21 s after the payment starts, and the client polls a second later.
+        // Repair the link just before the payment switch's next retry (21 s after the payment starts); the client's
+        // status check follows a second later.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

@@ -65,7 +65,8 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A leader that is not on the shortest link adds 5 ms (`radio`) or 3 ms (`straight`) to both round trips.
+  // A leader in a more distant city adds 5 ms (`radio` network) or 3 ms (`straight` fibre) to each of a write's two
+  // round trips.
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 

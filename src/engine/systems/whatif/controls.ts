@@ -27,7 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // As single settings, because a run has one strategy and the delay has many more.
+      // This slider copies each strategy's settings instead of selecting it, because a run can select only one strategy
+      // and the delay slider does that.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

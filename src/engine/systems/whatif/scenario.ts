@@ -14,8 +14,8 @@ const DELHI_OFF = INDIA_CUTS[0]!;
 export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
- * Low orbit, 550 km up: light needs 7.5 ms from Mumbai to Delhi, and ground stations are assumed to take the
- * rest. Each link is slower than the cable beside it, so it carries nothing while that cable works.
+ * Low-orbit satellite links, 550 km up: light needs 7.5 ms from Mumbai to Delhi, and ground stations are assumed to add
+ * the rest. Each is slower than the parallel fibre, so it is used only when that is cut.
  */
 const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
   ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
@@ -37,7 +37,7 @@ const access = (min: Micros, max = min): Setting[] =>
   ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
     between(`${who}.access`, min, max),
   );
-/** ITU-R M.2160 aims at 0.1 to 1 ms over the air for 6G. */
+/** Assumed 6G access latency: ITU-R M.2160 targets 0.1 to 1 ms over the air. */
 const RADIO = access(100, ms(1));
 
 const SATELLITES_STAY_UP: Setting[] = [
@@ -76,7 +76,7 @@ export const whatif: Scenario = {
   strategies: {
     today: access(PHONE.min, PHONE.max),
     radio: RADIO,
-    // Fibre without detours: 1,148, 845 and 1,740 km at 200 km a millisecond.
+    // Straight-line fibre between the cities: 1,148, 845 and 1,740 km at 200 km per ms.
     straight: [
       ...RADIO,
       ...delay('mumbai-delhi', 5700),
@@ -86,13 +86,13 @@ export const whatif: Scenario = {
     // Every link takes 1 µs, the engine's smallest time step. This is physically impossible.
     nothing: [...access(1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
     'low-satellites': SATELLITES_STAY_UP,
-    // Geostationary: 35,786 km up and down again take 239 ms.
+    // A geostationary satellite: 35,786 km up and back down takes light 239 ms.
     'high-satellite': [
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement gives two cities a shared coin toss but carries no message. All it can do is pick which
-    // city is the sole voter.
+    // These two strategies model quantum entanglement: it gives cities a shared coin toss but no messages, so it can
+    // only pick which one is the sole voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -14,20 +14,24 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
   ],
-  // With further posts, the far regions would never have all of them.
+  // Stop posting at the heal; otherwise distant regions would never catch up with all posts.
   settings: [postsEndAt(HEAL), ...settings],
 });
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** A post is looked for after half a batch interval, and the way that a batch takes. */
+  /**
+   * A variant in which each post is read half a replication interval (plus network delay) after it is written, so about
+   * half the reads miss it.
+   */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
         path: `clients.${who}-*.follows.after`,
         value: ms(after),
       })),
-      // Of the last far interval, only the posts of its first half would be looked for.
+      // Stop posting at 100 s. Of later posts, only the earlier ones would be read before the run ends, which would
+      // bias the result.
       postsEndAt(ms(100_000)),
     ],
   },
@@ -39,7 +43,10 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 const TRAVELLERS = ['near-*', 'middle-*', 'far-*'];
 const ownReads = { client: ['asha', ...TRAVELLERS], operation: 'read' } as const;
 const atHome = { client: ['author-*', 'friends-*'] };
-/** Leaves out the time until routes are withdrawn, and requests that are still open at the repair. */
+/**
+ * The partition's time span, minus its first 1.5 s (routes not yet withdrawn) and last 1 s (requests may finish after
+ * the heal).
+ */
 const inCut = { from: CUT + ms(1500), to: HEAL - ms(1000) };
 
 const share = (filter: Filter): NamedReading => ({
@@ -100,13 +107,13 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// A run has about 23 near, 58 middle and 35 far reads of this kind. So a run's range is wide, and the mean is held
-// more tightly. Far reads vary most: an author posts about as often as a far batch leaves, so they are not independent.
+// In the `half` claims, about half the reads miss a new post. One run has few such reads, so its allowed range (first)
+// is wider than that of the mean over all runs (second).
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),
-  // A second after a post, (3 - 1) / 3 and (20 - 1) / 20 of the batches have yet to leave.
+  // A read 1 s after a post misses it 2/3 of the time if replication runs every 3 s, and 19/20 if every 20 s.
   eventual('near-missing', 0),
   eventual('middle-missing', [0.48, 0.86], [0.58, 0.74]),
   eventual('far-missing', [0.84, 1], [0.9, 0.98]),
@@ -115,7 +122,7 @@ export const CLAIMS = [
   session('missing', 0),
   session('went-back', 0),
   session('unanswered', 0),
-  // To the home region and back: at most 33 ms each way from Guwahati to Delhi, and 45 ms to Mumbai.
+  // Worst case is a round trip to the home region: from Guwahati, 33 ms each way to Delhi and 45 ms to Mumbai.
   session('middle-slowest', [66, 74]),
   session('far-slowest', [90, 98]),
   mumbaiOff('cut-home', [0.99, 1]),

@@ -1,4 +1,7 @@
-/** Five regions with one host each. Each leads the log of its own people's posts, and ships it to the others in batches. */
+/**
+ * Five regions with one host each. Each leads the log of its own users' posts and replicates it to the others in
+ * batches.
+ */
 import { cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
@@ -23,7 +26,7 @@ const FIBRES = [
   link('kolkata', 'guwahati', 10),
 ];
 
-/** Milliseconds between two batches: to regions within 800 km, within 1,500 km, and beyond. */
+/** Replication batch interval in ms, for regions within 800 km, within 1,500 km, and beyond. */
 const BATCH = { near: 300, middle: 3000, far: 20_000 };
 
 function distance(a: string, b: string): keyof typeof BATCH {
@@ -36,7 +39,7 @@ function distance(a: string, b: string): keyof typeof BATCH {
 
 const othersOf = (home: string): string[] => REGIONS.filter((region) => region !== home);
 const PEOPLE = 12;
-/** Each key counts one person's posts. */
+/** The keys of a region. Each holds one user's post count. */
 const keysOf = (home: string): string[] =>
   Array.from({ length: PEOPLE }, (_, i) => `posts-${REGIONS.indexOf(home) * PEOPLE + i + 1}`);
 
@@ -60,7 +63,7 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // Stands for name servers that withdraw their routes when they reach no data centre.
+  // This policy models DNS servers that withdraw their routes when they can reach no data centre.
   policy: {
     off: true,
     every: ms(250),
@@ -103,9 +106,9 @@ const peopleOf = (home: string, index: number): ClientSettings[] => {
     ...othersOf(home).flatMap((other, i): ClientSettings[] => {
       const n = index * (REGIONS.length - 1) + i + 1;
       return [
-        // All of that region's people together, as they look at their friends in this one.
+        // One client models all users in region `other` reading their friends' posts from region `home`.
         { ...client(`friends-${n}`, other, home), workload: every(1050, 1600, keysOf(home), 1) },
-        // An author who has moved on, and looks at their own posts.
+        // This client models an author who has travelled to another region and reads their own posts there.
         {
           ...client(`${distance(home, other)}-${n}`, other, home),
           follows: { client: author(i), after: ms(1000) },

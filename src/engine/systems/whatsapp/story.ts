@@ -3,7 +3,7 @@ import { step } from '../story.ts';
 import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
-/** Just after a far batch, so that the next one comes after the try. */
+/** Demos start just after the 20 s replication batch to distant regions, so that they end before the next batch. */
 const from = ms(21_000);
 const { key } = ASHA;
 const posts: Action = {
@@ -14,7 +14,7 @@ const posts: Action = {
 const reads = (client: string): Action => ({ kind: 'invoke', client, act: { kind: 'check', key } });
 const backboneFails: Action = { kind: 'cut', fibres: BACKBONE.fibres };
 
-/** Asha posts in Mumbai, and looks at her own posts in Kolkata. */
+/** A demo in which client Asha posts in Mumbai, then reads her own posts from Kolkata. */
 const journey = (id: string, ...first: TryStep[]): Try => ({
   id,
   from,

@@ -1,9 +1,9 @@
-/** Messages about the longest chain and Tendermint, for the event log, the diagram, the inspector and the model card. */
+/** Text about the longest-chain and Tendermint protocols, for the event log, diagram, inspector and model description. */
 import { plural } from '../../format.ts';
 
 interface Event {
   readonly place: string;
-  /** All replicas at which it happened. */
+  /** The names of all replicas at which the event happened. */
   readonly places: string;
   /** The name of the operation. */
   readonly what: string;

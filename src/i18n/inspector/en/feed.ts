@@ -8,7 +8,7 @@ interface At {
   readonly place: string;
 }
 interface About extends At {
-  /** The operation's name, including whose operation it is. */
+  /** The operation's display name, including its client. */
   readonly what: string;
 }
 interface Calling extends About {
@@ -21,7 +21,7 @@ interface SeveralReplicas {
   readonly many: boolean;
 }
 interface Others extends At {
-  /** Names of one or more places. */
+  /** The display names of one or more other sites or hosts. */
   readonly others: string;
 }
 

@@ -46,7 +46,10 @@ export const en = {
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
-    /** `left` may exceed `asked`: if the stock is split among replicas, each can sell only its own share. */
+    /**
+     * Says that too little is `left`. That can happen even if `left` exceeds `asked`, when each replica may sell only
+     * its own share of a stock.
+     */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',
     wasConfirmed: 'had been confirmed',

@@ -134,7 +134,7 @@ export const en = {
     wholeMap: 'Whole map',
     leader: 'leader',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
-    /** The two status lines of a replica in a service with learners. */
+    /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {
       primary: 'primary',
       takesWrites: 'takes the writes',

@@ -27,12 +27,12 @@ export function Panel(props: {
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
   const panel = useApp((state) => state.panel);
-  // Fixed at mount, because the panel unmounts shortly after the store has closed it.
+  // Read once at mount, because the panel stays mounted briefly after the store has closed it.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // A side-by-side run's panel needs a real modal dialog: it is rendered inside `.stage`, so `useCover` cannot
-  // make `.stage` inert.
+  // Use a native modal dialog for a side-by-side run's panel. The emulated modal makes `.stage` inert, which would
+  // disable this panel, as it is inside `.stage`.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);

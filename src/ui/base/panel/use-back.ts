@@ -11,7 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Panels that are pages already have their own history entry.
+  // Leave out panels that act as pages, since they already have a browser history entry.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -19,7 +19,7 @@ import { PageTools } from '../navigation/page-tools.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import './bar.css';
 
-/** The timeline on the bar's edge. Lazy-loaded because the guided intro does not show it. */
+/** The timeline scrubber on the bottom bar's edge. Lazy-loaded because the guided intro does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
 const loadPresenterView: Load<ComponentType> = async () =>
@@ -109,8 +109,8 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // On wide screens the prompted control itself pulses (the pay button or the mode selector), so this button is
-  // hidden.
+  // The guided intro is prompting for the pay button or mode selector. Wide screens highlight that control, so this
+  // duplicate button is hidden there.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -138,7 +138,8 @@ function OpeningBar() {
       />
       {!room && bet && createElement(bet)}
       {label !== null && (
-        // Keyed by prompt, so that a press that began on one label cannot fire the next prompt's action.
+        // `key` remounts the button for each prompt, so that a press begun under one prompt cannot trigger the next
+        // one's action.
         <button
           key={asked}
           type="button"
@@ -191,7 +192,7 @@ function FreeBar() {
         onClick={() => toggleSideBySide(app, system)}
       />
       <TrafficChoice />
-      {/* Presenter view has no header, so the page tools go here. */}
+      {/* Presenter view has no header, so the header's tool buttons go here. */}
       {room && <PageTools />}
       <RunHash />
       {scrubber && createElement(scrubber)}

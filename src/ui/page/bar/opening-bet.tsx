@@ -1,6 +1,6 @@
 /**
- * The guided intro's two optional prediction questions. They appear in the bar while it has no prompt, do not
- * pause the run, and are graded against the run's actual result.
+ * The guided intro's two optional prediction questions. They appear in the bottom bar when no action is prompted, do
+ * not pause the run, and are graded against its actual result.
  */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -27,7 +27,7 @@ function betAt({ openingStep, asked, facts }: OpeningState): Bet | null {
   if (!facts) return null;
   if (openingStep === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
-    // An unknown outcome counts as neither yes nor no.
+    // A payment with an unknown outcome makes neither "yes" nor "no" the correct answer.
     const right = outcome === null || outcome === 'unknown' ? null : outcome === 'ok';
     return { ask: 'paid', isOpen: outcome === null, options: [true, false], right };
   }

@@ -54,8 +54,8 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
 }
 
 /**
- * Captions each network hop, and advances automatically if the hop has nothing new. A new caption from the guided
- * intro takes priority over the hop's sentence, since the clients' phones already show the hop's effect.
+ * In step-by-step playback, shows `sentence` as the caption for a network hop, or advances automatically if there is
+ * nothing new to say.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
@@ -68,7 +68,10 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /** The last text shown and its playhead. At that playhead, wait for the user instead of advancing. */
+  /**
+   * The last caption shown and the playhead at which it appeared. Playback does not advance automatically from that
+   * playhead.
+   */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {

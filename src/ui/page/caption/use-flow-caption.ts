@@ -2,8 +2,8 @@ import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /**
- * The caption for multi-step payments: the stage of the selected client's payment, or else which services can be
- * reached. Null means use the normal caption.
+ * The caption for multi-step payments: the stage of the selected client's payment, or else which services are
+ * reachable. Null means use the normal caption.
  */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();

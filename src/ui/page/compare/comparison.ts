@@ -10,7 +10,7 @@ import { availabilityGrade, consistencyOf, sumAvailability } from '../../text/fi
 export type ComparedSystem = Pick<State, 'scenario' | 'slice' | 'replaying' | 'trouble'>;
 
 export interface AvailabilityBars {
-  /** The sides of the latest partition; empty if there has been none. */
+  /** The sides of the latest partition; empty if there has been no partition. */
   readonly sides: readonly ShownSide[];
   /** Availability of all clients since the latest partition healed, or since the start. Null during a partition. */
   readonly all: Availability | null;
@@ -43,7 +43,7 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best of the compared runs for each criterion, as indices into the list of runs. */
 export interface Winners {
-  /** The number of sides in the latest partition; 0 without one, or while a side has had no request. */
+  /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
   readonly sides: number;
   readonly available: readonly number[];
   /** The lowest availability among the runs listed in `available`. */
@@ -67,7 +67,7 @@ const worstOf = (all: readonly Availability[]): Availability | undefined =>
   all.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed)[0];
 
 /**
- * The figures that decide a run's availability: one per partition side, or else the total. Sides without requests
+ * The availability figures that a run is ranked by: one per partition side, or else the total. Sides without requests
  * are left out.
  */
 function judged(metrics: Metrics): Availability[] {
@@ -104,7 +104,8 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // Claim "on both sides" only once every side has had a request.
+    // Report 0 sides until each has had a request, so that the headline does not claim a result "on both sides" too
+    // early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

@@ -7,7 +7,7 @@ import { ComparisonProgress } from './progress.tsx';
 
 interface ComparisonResultProps {
   readonly says: CompareMessages;
-  /** True if the result is listed away from its map, and so needs the run's name. */
+  /** True if the result is shown apart from its run's map, and so must include the run's name. */
   readonly named?: boolean;
 }
 

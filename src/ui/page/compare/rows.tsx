@@ -130,16 +130,15 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
   const scenario = useApp((state) => state.scenario);
   const { consistency } = messages.rows;
   const { grade, text } = consistencyOf(messages.rows, scenario, metrics);
-  // Mergeable data is not meant to be linearizable, so only lost writes count against it.
+  // Choose the anomalies to report. CRDT data is not meant to be linearizable, so only its lost writes count.
   const { merges, isRegister } = focusOf(scenario);
   const checked: readonly string[] = isRegister ? ANOMALIES : merges ? ['lostWrites'] : [];
-  // The compared runs are columns of one table, so each has the rows that any of them needs.
+  // The compared runs are columns of one table, so show a row in all of them if any needs it.
   const hasRegisters = useEverySystem((apps) =>
     apps.some(({ store }) => focusOf(store.getState().scenario).isRegister),
   );
   const anomalies = ANOMALIES.filter((kind) => hasRegisters || checked.includes(kind));
-  // If there are violations, say "not linearizable": the dashboard's own text is their count, which would
-  // duplicate the next row.
+  // Say "not linearizable" instead of the number of violations, which the next row already shows.
   const verdictText = metrics.violations > 0 ? consistency.notLinearizable : text;
   const verdict = (
     <>

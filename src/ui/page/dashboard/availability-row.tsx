@@ -40,8 +40,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * An operation's partition side, as the engine counts it: the contacted replica's side, unless the client is cut
- * off from all replicas.
+ * The partition side whose availability an operation counts towards: that of the replica it was sent to, or the
+ * client's own side if that has no hosts.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -52,7 +52,7 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** A side's name, or "All clients" if no other side of the current partition has any. */
+/** A partition side's name, or "All clients" if no other side has clients. */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -139,7 +139,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // There was no partition, but a cut that isolates an empty site still starts a new period, so the figures may be
+  // Cutting off a site that has no replicas is not a partition, but it restarts the availability figures, so label them
   // "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }

@@ -13,8 +13,8 @@ export interface DashboardCurve {
   readonly points: readonly ChartPoint[];
   readonly colour: string;
   /**
-   * `other`: the dashed line of the same run in another mode. `wide`: stays visible under another line at the same
-   * height.
+   * Line style. `other`: dashed, for the same run in another mode. `wide`: thicker, to stay visible under an
+   * overlapping line.
    */
   readonly style?: 'other' | 'wide';
   /** Draw as a step function. Filled unless `style` is `other`. */
@@ -95,10 +95,7 @@ function Path(props: {
   );
 }
 
-/**
- * Labels at the ends of the named lines, on the side facing the chart's middle. Labels in the same half are
- * stacked.
- */
+/** Renders each line's name near its latest point. Names in the same half of the chart (top or bottom) are stacked. */
 function endLabels(
   curves: readonly DashboardCurve[],
   y: (value: number) => number,

@@ -16,7 +16,7 @@ export async function loadDashboardView(language: Language) {
 
 export function DashboardPlace() {
   const { store } = useShell().app;
-  // Only show a notice; an open panel is unaffected by this failure and stays open.
+  // On a load failure only show a notice; any open panel is unaffected and stays open.
   const reportLoadFailure = useCallback(
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],

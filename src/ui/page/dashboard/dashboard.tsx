@@ -41,8 +41,8 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // The other mode's worker follows the playhead with a delay: it is ahead just after a backward seek, and far
-    // behind just after a shared link opens.
+    // How far the other mode's background simulation is ahead of the displayed run (negative if behind). It takes a
+    // moment to catch up after a seek.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -49,7 +49,7 @@ export function DashboardFinding({
   return (
     <div className="live-finding">
       <p>
-        {/* Only a violation is announced, because the reply count changes five times a second. */}
+        {/* Screen readers announce only violations, because the reply count changes five times a second. */}
         <strong aria-live="polite">{wrong}</strong>
         {wrong === null && otherwise()}
       </p>

@@ -15,7 +15,7 @@ export function DashboardRow(props: {
   readonly chart: ReactNode;
   readonly children: ReactNode;
 }) {
-  // During a replay the operations behind the figures are not available yet, so the row is inert.
+  // Disable the row during a replay, when the operations behind its figures are not available yet.
   const isFilling = useApp((state) => state.replayed !== null);
   return (
     <section className="live-row" data-row={props.name} aria-label={props.term} inert={isFilling}>

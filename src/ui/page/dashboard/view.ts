@@ -16,14 +16,17 @@ export interface DashboardView {
   readonly other: {
     readonly name: string;
     readonly metrics: Metrics;
-    /** True while the other run is catching up: its lines are valid, but its figures are for an earlier time. */
+    /**
+     * True while the other mode's run is catching up: its chart lines are valid, but its figures are for an earlier
+     * time.
+     */
     readonly isBehind: boolean;
   } | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }
 
-/** True while one of the latest requests has waited a second or more. The figures count only finished ones. */
+/** True if a recent request has been pending for a second or more. The dashboard counts only finished requests. */
 export function hasOpenRequest({ slice: { operations, time } }: State): boolean {
   return operations
     .slice(-LIMITS.clients)

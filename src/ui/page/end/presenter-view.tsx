@@ -34,7 +34,7 @@ export function PresenterView() {
       {text && <Price says={text} />}
       {text && (
         <>
-          {/* A phone has no remote and no space for all tools, so it gets only Back, Leave and Next. */}
+          {/* On a phone, show only Back, Leave and Next: it has no presentation remote and no space for all tools. */}
           <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
@@ -68,7 +68,7 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   const guideCaption = useGuideCaption(text);
   const caption = guideCaption ?? stepped;
   useEffect(() => {
-    // '' means that the next event is not known yet; do not claim that there is none.
+    // An empty caption means that the next event is not known yet, not that there is none.
     screen.setState({ captionOverride: caption === '' ? null : caption });
     return () => screen.setState({ captionOverride: null });
   }, [screen, caption]);

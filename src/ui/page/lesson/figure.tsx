@@ -178,7 +178,7 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   );
 }
 
-/** Explains why a stale value on a client's phone or on a replica is not a violation. */
+/** Explains why a stale value shown by a client or a replica is not a violation. */
 export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;

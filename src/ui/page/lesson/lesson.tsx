@@ -78,7 +78,7 @@ function useBetSettled(progress: LessonProgress): void {
   }, [screen, betSettled]);
 }
 
-/** The kind of content below the caption. The stylesheet uses it to make space. */
+/** The kind of content shown below the lesson's caption, so that the stylesheet can make space for it. */
 function belowOf({ step, progress: { phase } }: StepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
   if (!step.exercise || phase !== 'over') return 'nothing';
@@ -86,8 +86,8 @@ function belowOf({ step, progress: { phase } }: StepProps) {
 }
 
 /**
- * The role of the clients' phones in this step: `free` (usable), `watched` (read-only) or `idle` (only background
- * clients act).
+ * How the client cards behave in this step: `free` (usable), `watched` (read-only) or `idle` (only background clients
+ * act).
  */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
@@ -192,7 +192,7 @@ function usePhones({ lesson, step }: LessonProgress): void {
   }, [screen, lesson, step, clients]);
 }
 
-/** While the lesson controls the run, replaces the "locked" notice for shared runs with the lesson's own. */
+/** While a lesson controls the run, replaces the generic "run is locked" notice with the lesson's `message`. */
 function useLessonLockNotice(message: string | undefined): void {
   const { store } = useShell().app;
   useEffect(

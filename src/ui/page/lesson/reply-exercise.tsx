@@ -13,7 +13,7 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** Names the properties that one execution violates. */
+/** Names the CAP properties that one execution in the proof exercise violates. */
 function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
   const messages = says.desk;
   const names = refused.map((id) => personName(words, id));

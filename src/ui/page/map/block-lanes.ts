@@ -1,12 +1,12 @@
-/** Arranges a block tree in rows: a trunk that all share, and a lane for each fork or side of a partition. */
+/** Lays out a blockchain's blocks in rows: a shared trunk, then one row (`Lane`) per fork or partition side. */
 import type { VoteTally } from '../../../engine/internal.ts';
 import type { BlockTree, RunSummary, TreeBlock } from '../../../worker/shared/slice-types.ts';
 
 export interface Lane {
-  /** The replicas that follow it; for a discarded fork, those that made its blocks. */
+  /** The replicas that follow this fork or, if it was discarded, those that produced its blocks. */
   readonly hosts: readonly string[];
   readonly isDiscarded: boolean;
-  /** Its blocks above the trunk, oldest first. */
+  /** This fork's blocks after the shared trunk, oldest first. */
   readonly blocks: readonly TreeBlock[];
   readonly height: number;
   readonly confirmed: number;
@@ -29,7 +29,10 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   return path.toReversed();
 }
 
-/** Replicas share a lane if they hear the same hosts, and the chain of one continues that of the other. */
+/**
+ * Groups replicas into rows. Two share a row if they can receive from the same hosts and one's chain is a prefix of the
+ * other's.
+ */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([
@@ -79,7 +82,7 @@ function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
 
 type Network = Pick<RunSummary, 'groups' | 'faults'>;
 
-/** `rankOf` orders the lanes from top to bottom by its mean over their hosts. */
+/** Lays out the block tree. Rows are ordered top to bottom by the mean `rankOf` of their hosts. */
 export function blockLanes(
   tree: BlockTree,
   network: Network,

@@ -1,4 +1,4 @@
-/** The strip of blocks below the map, and the tags that tie it to the replicas' signs. */
+/** The blockchain strip below the map, and the matching badges on the replicas' value labels. */
 import type { CSSProperties } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import type { VoteTally } from '../../../engine/internal.ts';
@@ -15,7 +15,7 @@ import type { BlockLanes, Lane } from './block-lanes.ts';
 import type { DataTag } from './data-tags.ts';
 import './blocks.css';
 
-/** For each sign: its replica's votes, its height, or that it is Byzantine. */
+/** One badge per value label: its replica's vote count, its chain height, or that it is Byzantine. */
 export function blockTags(
   says: BlockMessages,
   { blockTree }: RunSummary,
@@ -28,7 +28,7 @@ export function blockTags(
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];
     const { host, tally, tip, isByzantine } = replica;
-    // A small map has no room to repeat what the strip says.
+    // On a small map, badge only Byzantine replicas: the strip of blocks below the map already shows votes and heights.
     if (isSmall && !isByzantine) return [];
     const [tone, text] = isByzantine
       ? (['bad', says.byzantine] as const)
@@ -39,16 +39,16 @@ export function blockTags(
   });
 }
 
-/** The fewest columns, so that a young chain has blocks of the usual size. */
+/** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/** Heights are written into the blocks while there are at most this many columns. */
+/** Blocks are labelled with their height only up to this many columns. */
 const NUMBERED = { wide: 22, short: 10 };
-/** The columns that a vote in progress takes. */
+/** Width, in columns, of the tally for a block that is being voted on. */
 const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
-/** Names a lane by its hosts' cities; a lane of one host, by that host if its city has others. */
+/** Names a fork's row after its hosts' cities, or after its only host if that city has other hosts. */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -59,7 +59,7 @@ function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lan
   return places.map((place) => placeName(words, place)).join(', ');
 }
 
-/** A lane's two lines of text. */
+/** The two lines of the label for a fork's row. */
 function titleOf(
   says: BlockMessages,
   name: string,
@@ -68,7 +68,8 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Writes may also have been lost with an earlier fork.
+  // Writes lost with this discarded fork. `lostWrites` covers all forks, so cap its length at the writes in this fork's
+  // blocks.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -82,14 +83,14 @@ function latitudeOf({ hosts, sites }: Scenario, host: string): number {
   return sites.find(({ id }) => id === site)?.lat ?? 0;
 }
 
-/** The heights that the grid shows: `count` columns from `first` on. */
+/** The range of block heights shown: `count` columns starting at height `first`. */
 interface Columns {
   readonly first: number;
   readonly count: number;
   readonly isNumbered: boolean;
 }
 
-/** The newest heights, and as many more as it takes to show where the lanes part. */
+/** Chooses the block heights to show: the newest, extended back to include the fork point. */
 function columnsOf({ trunk, lanes }: BlockLanes, size: keyof typeof COLUMNS): Columns {
   const last = Math.max(0, ...lanes.map(endOf));
   const fork =

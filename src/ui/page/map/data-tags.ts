@@ -58,7 +58,7 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // A called service that spans several sites has no single value label, so put the badge on the caller instead.
+    // Put the badge on the called service's host or, if that service spans several sites, on the caller's host.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -73,7 +73,10 @@ function linkTags(
   });
 }
 
-/** True if a small map has no room to draw queues as boxes: it has flows, or several hosts behind one label. */
+/**
+ * True if the map is too busy to draw queues as boxes on a small screen: it shows multi-step transactions, or labels
+ * shared by several hosts.
+ */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -90,20 +93,23 @@ function queueTags(
   });
 }
 
-/** The longest queue behind a label. */
+/** The longest queue among the hosts that share a value label. */
 export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly number[]): number =>
   Math.max(
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
 
-/** The hosts whose queues a label stands for: those of the service in view, if it has any. */
+/**
+ * Several hosts may share one value label on the map. Returns those that run the displayed service, or all if none
+ * does.
+ */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.copies ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
   return own.length > 0 ? own : all;
 }
 
-/** The requests that full queues have refused so far; red while they still do. */
+/** Badges that count the requests rejected by full queues; red while rejections continue. */
 function refusalTags(
   { says }: FlowWords,
   { congestion }: RunSummary,
@@ -135,7 +141,7 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // A small map has room for these only about money, and only while no cable has a tag of its own.
+    // To save space on a small map, show only changes in money, and none while a link has a fault label.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -153,7 +159,8 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // A small map needs the room for queues, and the sum has these terms too.
+    // A badge per host with the sum of the writes that it accepted. Omitted on a small map that needs the room for
+    // queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -166,7 +173,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // Replicas that agree on a list of keys say it once.
+      // Avoid repeating the badge for replicas that have the same keys below zero.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -174,8 +181,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // No "missing writes" badge for accounts changed by multi-step payments: every replica would get the same one,
-    // and the payment's list of calls explains the cause.
+    // A badge on each replica that lacks writes. Omitted for accounts behind multi-step payments, where all replicas
+    // would get the same one.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

@@ -35,7 +35,7 @@ const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
   'paxos-read',
 ]);
 
-/** Only the first message of each operation and class gets a label, so a fan-out has just one. */
+/** Only the first message per operation and message class gets a label, so a fan-out has just one. */
 export function dotsOf({
   frame,
   scenario,
@@ -57,7 +57,8 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // A request from a replica belongs to the protocol, so it does not get the user's operation as label.
+        // When protocol message names are shown (`named`), a request between replicas gets its protocol name instead of
+        // the user's operation.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }

@@ -29,7 +29,8 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // Lost-message crosses are obsolete when time goes back, and after a repair they would look like cuts.
+    // Clear the crosses that mark lost messages after a backward seek, or after a repair, when they could be mistaken
+    // for cuts.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;
@@ -42,8 +43,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Show no protocol names for messages in the guided intro. Where they would cover the map's badges, show them
-    // only while paused.
+    // Show messages' protocol names only outside the guided intro: when paused, or in slow motion if they would cover
+    // no badges.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

@@ -83,10 +83,13 @@ export function mapModel(
   };
 }
 
-/** More labels of one service than this cover each other on a phone, and in presenter view. */
+/** Maximum value labels for one service on a phone or in presenter view; more would overlap. */
 const MAX_LARGE_SIGNS = 7;
 
-/** Of too many labels, keeps those of leaders, of the phones' hosts, and of hosts that are not running. */
+/**
+ * If there are too many value labels, keeps only those of leaders, interactive clients' hosts, and crashed or paused
+ * hosts.
+ */
 function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
   if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
   const asked = scenario.clients
@@ -101,8 +104,8 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
 const SIGN_ROOM = '0'.repeat(6);
 
 /**
- * Steps of the guided intro that hide which replicas refuse requests, because the user has yet to predict the
- * outcome of the client Asha's payment.
+ * Steps of the guided intro before the user predicts a payment's outcome. Showing which replicas refuse requests would
+ * give it away.
  */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 

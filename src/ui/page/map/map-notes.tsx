@@ -42,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * Number of keys that the dashboard checks, including the one shown on the map. Returns 1 for multi-step payments
- * and ledgers, whose map labels already name their data.
+ * Number of keys that the dashboard checks, for the note that the map shows only one of them. Returns 1 (no note) for
+ * multi-step payments and summed values.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);

@@ -35,7 +35,10 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
-/** A policy that only chooses the primary and the voters needs no chart: the replicas' labels show the result. */
+/**
+ * True if an adaptive policy has a rule that needs a chart. Rules that change the primary or the voters need none: the
+ * map shows their effect.
+ */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
   Object.values(scenario.services).some(({ policy }) =>

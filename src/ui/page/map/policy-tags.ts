@@ -1,11 +1,14 @@
-/** Tags for a service with a policy: each replica's current level, and what it saw when it last changed. */
+/**
+ * Map badges for a service with an adaptive policy: each replica's current consistency level, and the signals behind
+ * its last change.
+ */
 import type { PolicyChange, SystemText } from '../../../engine/internal.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import type { State } from '../../../store/state/state.ts';
 import { policyReplicas, ruleNamer } from '../../panels/policy/policy-view.ts';
 import type { DataTag } from './data-tags.ts';
 
-/** The signals under their names in a scenario file, which are the same in every language. */
+/** Formats a policy's input signals, using their untranslated names from the scenario file. */
 const signalsText = ({ load, late, silent }: NonNullable<PolicyChange['seen']>): string =>
   [
     load !== undefined && `load ${Math.floor(load)}/s`,

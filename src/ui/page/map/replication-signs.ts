@@ -43,7 +43,7 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/** A city's label shows its primary, or else the running follower that is furthest behind. */
+/** Ranks a city's replicas for its shared label: the primary first, then the running follower that lags most. */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -55,7 +55,7 @@ const widest = (texts: readonly string[]): string =>
 const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
-/** With more labels than this, two status lines on each would hide the map. */
+/** Maximum number of value labels that show two status lines each; more would hide the map. */
 const MOST_IN_FULL = 4;
 
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
@@ -81,7 +81,7 @@ export function withOneAge(sign: SignModel): SignModel {
   };
 }
 
-/** The roles with the longest lines, so that a label keeps its size while the lag changes. */
+/** The roles with the longest text, used to size a label so that it does not resize as the lag changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },
@@ -104,7 +104,7 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // The accessible name begins with the visible text, in its order.
+  // The accessible name begins with the visible text, in the same order.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

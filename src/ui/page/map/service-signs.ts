@@ -1,6 +1,6 @@
 /**
- * Adapts the map's value labels to special data: a payment service shows its unfinished operations, another
- * service shows its own key, and an account shows its owner.
+ * Chooses what a host's value label on the map shows, by its service: a count of unfinished payments, another service's
+ * value, or an account's owner.
  */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
@@ -16,7 +16,7 @@ import type { FlowWords } from '../../text/flow-text.ts';
 /** Placeholder that gives a short value label a fixed width, whatever the count. */
 const ROOM = '0'.repeat(7);
 
-/** Whether no replica of the flow reaches this host. The sides of a partition would not show it: they count only those. */
+/** True if no replica of the displayed transaction service can reach this host. */
 function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
   const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
@@ -48,7 +48,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // An account changed by multi-step payments is not a register, so its staleness is not measured.
+    // Never mark an account as stale if multi-step payments change it: staleness is measured only for registers.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -73,7 +73,7 @@ export function serviceSign(
   }
   const note = says.map.unfinished;
   const name = placeName(words, sign.host);
-  // A service with one replica always leads itself, which is not worth a tag.
+  // Omit the leader badge for a service with a single replica, which is always the leader.
   const { leads: ___, ...unled } = { ...base, leader: false };
   const isAlone = scenario.services[own.service]!.hosts.length === 1;
   const titled = {
@@ -95,18 +95,19 @@ export function serviceChips(
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
-  // The labels would count the replicas of one shard only.
+  // Show no partition side labels for a sharded service: they would count only one shard's replicas.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
     // Label the partition's sides only if the payment service's own replicas are split.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Only terminals and order books are known to go on without this service; a flow of the scenario's own may not.
+  // Keep the partition sides' labels if the scenario defines a custom transaction (`flow`): it is unknown whether that
+  // works offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // A side without a quorum is shown as offline rather than refusing, because its payment services keep accepting
-  // requests.
+  // Card terminals keep accepting payments without this service, so label a partition side "offline" rather than
+  // "refusing".
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

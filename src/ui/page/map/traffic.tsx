@@ -60,7 +60,7 @@ function clientsByNode(
   return byNode;
 }
 
-/** Minimum length shown as a queue. The first item is being processed, not waiting. */
+/** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
 /** Queue length per value label. Once a queue has formed it stays on the map, to avoid flicker. */
@@ -100,7 +100,10 @@ export function SumNote() {
   );
 }
 
-/** Positions the badges that fit on the map, then the background clients. The `first` texts go before the queues. */
+/**
+ * Finds free space on the map for the first `first` badges in `texts`, then the queues, then the other badges, then the
+ * background clients.
+ */
 function usePlaces(
   { layout, taken }: TrafficProps,
   queued: readonly string[],
@@ -115,7 +118,7 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
-    // A client's button spans its pin and the pin's foot, so its centre lies between them.
+    // Keep badges off the centre of each client's map pin, so that the pin stays clickable.
     plates.push(
       ...layout.people.map(({ pin, foot }) =>
         squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
@@ -123,8 +126,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Rather than be left out, a tag covers nodes, then a pin's edge, then moves further. It never covers a pin's
-      // letter.
+      // Positions to try for a badge, best first: clear of everything, then over nodes, then over the edge of a
+      // client's pin, then further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [

@@ -8,7 +8,7 @@ async function load(language: Language) {
   return { ...code, says };
 }
 
-/** The code and text that draw blocks. Null until loaded, and while the service on the map has none. */
+/** Lazy-loads the code and text that draw a blockchain. Null until loaded, or if the displayed service has no blocks. */
 export function useBlocks() {
   const hasBlocks = useApp(({ slice }) => slice.blockTree !== undefined);
   const loaded = useLazy(hasBlocks ? load : null);

@@ -51,7 +51,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Opening a panel or restarting the guided intro cancels placing the draggable storm that makes links lossy.
+    // Opening a panel or restarting the guided intro cancels placing a storm (a draggable area of message loss).
     if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
   }, [free, state.panel, storm, screen]);
   const want = () => setReached((times) => times + 1);

@@ -16,7 +16,7 @@ export interface MapSurroundings {
   readonly reserved: readonly Rect[];
 }
 
-/** Selects a simulated client's phone, shown as a card in the guided intro and as a row in free play. */
+/** CSS selector for a simulated client's UI: a card in the guided intro, a row in free play. */
 export const PHONES = '.phone, .phone-row';
 const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
@@ -74,7 +74,7 @@ export function useMapSurroundings(
         observer.observe(part);
     };
     watch();
-    // Elements and overlays are added and removed, and a card may switch to another client.
+    // Measure again whenever an element around the map is added, removed or switched to another client.
     const changes = new MutationObserver(() => {
       watch();
       measure();

@@ -1,4 +1,4 @@
-/** The waiting room, drawn over the map because it is outside the network. */
+/** The waiting room that queues clients before admission. It is outside the network, so it overlays the map. */
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
@@ -7,14 +7,14 @@ import './waiting-room.css';
 const COLUMNS = 20;
 const ROWS = 3;
 
-/** How many requests one figure stands for: the least round number with which all fit. */
+/** Requests represented by one person icon: the smallest round number at which all icons fit. */
 function scaleOf(waiting: number): number {
   const least = Math.max(1, waiting / (COLUMNS * ROWS));
   const power = 10 ** Math.floor(Math.log10(least));
   return power * [1, 2, 5, 10].find((step) => power * step >= least)!;
 }
 
-/** A head and shoulders for each place, filled column by column from the door on the right. */
+/** SVG path of `places` person icons, filled column by column from the right. */
 const figures = (places: number): string =>
   Array.from({ length: places }, (_, i) => {
     const [x, y] = [10 * (COLUMNS - 1 - Math.floor(i / ROWS)) + 1, 12 * (i % ROWS) + 11];

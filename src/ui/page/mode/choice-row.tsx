@@ -76,7 +76,7 @@ function Range({ control }: { readonly control: Control }) {
   const { options } = control;
   const chosen = useOptionInForce(control);
   const inForce = options.findIndex((option) => option === chosen);
-  // The thumb stays where it was pulled until the run has followed.
+  // Keep the slider's thumb where the user dragged it until the run has applied the new option.
   const [thumb, setThumb] = useState({ inForce, at: inForce });
   if (thumb.inForce !== inForce) setThumb({ inForce, at: inForce });
   const shown = options[thumb.at];
@@ -138,7 +138,7 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   );
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
-  // Tabs would leave no room for a view's slider.
+  // Use a dropdown if there are many views, or if tabs would leave no room for a view's slider.
   if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (
       <select
@@ -163,8 +163,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the selected view shows its data key again, because opening a row of the cases panel may
-            // have switched to another key.
+            // Clicking the selected option fires no `change`, yet must show its key again, since a panel may have
+            // switched to another key.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

@@ -59,7 +59,7 @@ function Overridden() {
   );
 }
 
-/** True if the last change was a mode switch that replayed the run's interventions, with none added since. */
+/** True if the user's last action was to change the mode of a run that has interventions, which replays them. */
 function isReplayed({ changes, run }: State): boolean {
   const last = changes.done.at(-1);
   const interventionCount = run.interventions.length;

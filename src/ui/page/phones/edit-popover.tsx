@@ -58,7 +58,7 @@ export function PhoneEditPopover({
 const usePhone = (client: string) =>
   useApp(({ slice }) => slice.phones.find((phone) => phone.client === client));
 
-/** Shows the list as this client last read it; the client can remove only those items. */
+/** Shows the list as this client last read it; the client can remove only the items it has seen. */
 function Items({ client }: { readonly client: string }) {
   const { language } = useShell();
   const messages = OWN_ACTS[language];
@@ -165,7 +165,7 @@ function Field(props: {
     const entry = new FormData(form).get('written');
     const written = typeof entry === 'string' ? entry.trim() : '';
     if (written === '') return;
-    // A trailing space keeps this text apart from the text that is written next.
+    // Add a trailing space to a text edit, to separate it from the next one.
     const change = isList
       ? { name: 'add', fields: { item: written } }
       : { name: 'write', fields: { text: `${written} ` } };

@@ -89,7 +89,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An accessible name must contain what is visible, so a list, a text or a system's own noun is its own name.
+      // An accessible name must contain the visible text, so use `label` as `title` instead whenever it might not.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))

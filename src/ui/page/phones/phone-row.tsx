@@ -17,8 +17,8 @@ import type { PhoneProps } from './phone-parts.tsx';
 const MIN_STALENESS_SHOWN = 1_000_000;
 
 /**
- * The row for a client of a multi-step payment (`Flow`). `followed` is true for the client whose payment is being
- * traced, the only one that a narrow screen shows.
+ * The row for a client of a multi-step payment (`Flow`). `followed` is true if its payment is being traced; a narrow
+ * screen shows only that client.
  */
 export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
   const { name, place, label } = usePhone(phone);

@@ -24,7 +24,7 @@ export function Scoreboard({ of }: { readonly of?: string }) {
     ],
     readings,
   );
-  // During a seek the last figures stay, dimmed.
+  // During a seek, keep showing the last measured figures, dimmed.
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
   const values = measured ?? last;

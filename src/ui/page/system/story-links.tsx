@@ -4,8 +4,8 @@ import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**
- * True if the scenario has decisions (named interventions that the user can switch off). The resolved scenario
- * omits those switched off, so check the originals too.
+ * True if the scenario has decisions: named interventions that the user can switch off. `scenario` omits those that are
+ * off, so check its sources too.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;

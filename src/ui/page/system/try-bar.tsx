@@ -1,4 +1,4 @@
-/** The caption and the button of a try that plays side by side, where the map's story card is not shown. */
+/** A scripted demo's caption and button in the side-by-side view, which hides the case study's box on the map. */
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -12,7 +12,7 @@ import { useApp, useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 
-/** Undefined while loading. Null if the text comes from elsewhere or failed to load. */
+/** A notice's lazy-loaded text. Undefined while loading; null if loading failed or the notice needs no such text. */
 type LazyText = string | null | undefined;
 
 export function useLazyNotice(notice: Notice | null): LazyText {

@@ -9,7 +9,10 @@ async function load(language: Language) {
   return { ...code, says };
 }
 
-/** Loads and shows one part of the case study's track, if it has one. Given a `layout`, its marks on the map. */
+/**
+ * Lazy-loads and shows one part of the UI for a case study's moving client, if it has one. A `MapLayout` as `part`
+ * selects the map markers.
+ */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);

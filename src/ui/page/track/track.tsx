@@ -1,4 +1,7 @@
-/** A track on the page: its marks on the map, a close-up of them, and the phones of the traveller and the watcher. */
+/**
+ * Live-tracking UI: a moving client's map markers, a close-up of its route, and cards for it and for the client that
+ * reads its position.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';
@@ -27,7 +30,7 @@ export function TrackPart(
   return part === 'phones' ? <TrackPhones {...all} /> : <Marks {...all} layout={part} />;
 }
 
-/** A scooter in a box of 24 by 24, centred on the origin. */
+/** A scooter icon in a 24 x 24 box, centred on the origin. */
 const RIDER = (
   <g className="track-rider">
     <circle r={12} />
@@ -57,9 +60,9 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** The close-up shows what the traveller covers in this many seconds. A dot further behind stays at its edge. */
+/** The close-up spans the distance travelled in this many seconds. An older reported position is clamped to its edge. */
 const SECONDS_SHOWN = 60;
-/** A position older than this is marked, in µs. */
+/** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;
 
 function CloseUp({ track, says, journey, overMap }: Props & { readonly overMap?: boolean }) {

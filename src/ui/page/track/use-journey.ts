@@ -4,15 +4,18 @@ import type { TrackSettings } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { trackLength, trackPosition } from '../../base/track-position.ts';
 
-/** A track at the moment on screen. Positions are metres from its first site. */
+/** A moving client's state at the playhead. Positions are in metres from the start of its route. */
 export interface Journey {
   readonly length: number;
   readonly key: string;
   readonly at: number;
-  /** What the watcher's last read returned, and the furthest that any had. Null if that read failed, or before it. */
+  /**
+   * The position that the watching client last read, and the furthest it has ever read. Null before its first read or
+   * if the last one failed.
+   */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;
-  /** Time since the traveller's last write. Null if that write failed, or before it. */
+  /** Time since the moving client's last write. Null before its first write or if the last one failed. */
   readonly sent: Micros | null;
 }
 

@@ -1,4 +1,4 @@
-/** Arranges a payment's calls, and those that it has yet to make, as the boxes of the trail. */
+/** Lays out a payment's completed and upcoming calls to other services as a strip of boxes. */
 import type { Micros, Scenario } from '../../../engine/index.ts';
 import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { placeName } from '../../../i18n/names.ts';
@@ -8,11 +8,11 @@ import type { FlowWords } from '../../text/flow-text.ts';
 
 interface Step {
   readonly id: string;
-  /** Counted from 1. A follow-up has the column of the call that it undoes or settles. */
+  /** 1-based column. A compensating or committing call shares the column of the call that it targets. */
   readonly column: number;
-  /** `followed` is a step that has a follow-up. */
+  /** `followed` is a step that a later call compensates (`undo`) or commits (`settle`). */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
-  /** Absent for a call that has not been made. */
+  /** The call's status icon. Absent if the call has not been made yet. */
   readonly mark?: MarkKind;
   readonly name: string;
   readonly service: string;
@@ -20,20 +20,20 @@ interface Step {
   readonly details: readonly string[];
 }
 
-/** The calls that a payment makes from a stage on if all of them succeed, without follow-ups. */
+/** The calls that a payment makes from `stage` on if all succeed, excluding compensating and committing calls. */
 export function planOf(table: FlowTable, stage = table.start): string[] {
   const { call = [], onOk } = table.stages[stage]!;
   const own = call.filter((name) => table.calls[name]!.of === undefined);
   return [...new Set([...own, ...(onOk === undefined ? [] : planOf(table, onOk))])];
 }
 
-/** Of the scenario's own tables, the one with the most steps. The built-in kinds have two at most. */
+/** The scenario's custom transaction definition (`FlowTable`) with the most steps. Built-in ones have at most two. */
 export const longestFlowIn = ({ services }: Scenario): FlowTable | undefined =>
   Object.values(services)
     .flatMap(({ keys = {} }) => Object.values(keys).flatMap(({ flow }) => flow ?? []))
     .toSorted((a, b) => planOf(b).length - planOf(a).length)[0];
 
-/** The calls that were made, in time order, and then the other steps of `plan`, if it is given. */
+/** Lists a payment's calls in time order, followed by the remaining steps of `plan`, if given. */
 export function trailSteps(
   speech: FlowWords,
   trail: Trail | undefined,
@@ -51,7 +51,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // The boxes of a plan are narrow, so they leave out the amount and the countdown.
+      // When all planned steps are shown the boxes are narrow, so omit the amount and the countdown.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

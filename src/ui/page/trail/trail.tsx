@@ -14,7 +14,7 @@ import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
-/** From this many steps on, the strip shows the whole plan, and takes a row of its own on a narrow screen. */
+/** With at least this many steps, the strip of calls shows all planned steps, and gets its own row on a narrow screen. */
 const LONG_FLOW = 3;
 
 /** `overMap` is true on wide screens. On narrow ones this strip takes the place of the second client's row. */
@@ -29,7 +29,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen fits either the calls or the load, so show the load if the payment made no calls.
+  // A narrow screen fits either the payment's calls or the services' load, so show the load if there are no calls.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
@@ -95,7 +95,7 @@ function Steps(props: {
   );
 }
 
-/** A full bar stands for this count, or for the highest count shown if that is greater. */
+/** Minimum full-scale value of the load bars. A higher count extends the scale. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

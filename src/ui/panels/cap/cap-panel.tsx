@@ -13,7 +13,7 @@ import { OperationsLink } from '../meters/operations-link.tsx';
 import { useThrottledRun } from '../meters/use-throttled-run.ts';
 import './cap-panel.css';
 
-/** The modes named after the CAP property that they preserve during a partition. */
+/** The modes that are named after the CAP properties they preserve during a partition. */
 const LETTERED = ['cp', 'ap'] as const;
 
 export function CapPanel() {

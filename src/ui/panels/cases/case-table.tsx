@@ -11,12 +11,12 @@ import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { LinkButton } from '../../base/buttons.tsx';
 
-/** Rows initially shown per kind. */
+/** Number of rows initially shown for each kind of case. */
 const FEW = 4;
 
 interface Printing {
   readonly says: ControlMessages['cases'];
-  /** Null if the cases have no amounts. */
+  /** Formats a case's amount. Null if the cases have no amounts. */
   readonly format: ((amount: number) => string) | null;
 }
 
@@ -102,8 +102,8 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
   const words = useMessages();
   const { look, lookAt, play } = useActions();
   const { key, operations, before, postedAt } = one;
-  // The service that stores this key, skipping those that only coordinate a transaction (`isFlow`): a card sale is
-  // made at a terminal but recorded by the issuer.
+  // The service that stores this key. Skip transaction coordinators (`isFlow`), such as card terminals, which only
+  // forward payments.
   const service = useApp(
     ({ scenario }) =>
       focusOptions(scenario).find(

@@ -92,14 +92,13 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         change('held', pair.join('/'), intervention.kind === 'hold'),
       );
     case 'storm':
-      // Key each storm (a period of message loss) by its start time, so that its end does not also end a later
-      // storm on the same link.
+      // Identify each storm (a period of message loss) by its start time, so that overlapping storms end independently.
       return [
         change('storm', `${at}`, true),
         { ...change('storm', `${at}`, false), at: at + intervention.duration },
       ];
     case 'set':
-      // A waiting room is no fault.
+      // Changing a waiting room's settings is not a fault, so draw no fault band.
       if (intervention.path.startsWith('waitingRoom.')) return [];
       return [
         change(
@@ -128,7 +127,7 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
   }
 }
 
-/** The scenario's own value of a field that `set` interventions can change. */
+/** The scenario's initial value of a field that `set` interventions can change. */
 function usual(scenario: Scenario, path: string): number {
   const [, id, field] = path.split('.');
   return field === 'loss' ? (scenario.fibres.find((fibre) => fibre.id === id)?.loss ?? 0) : 0;

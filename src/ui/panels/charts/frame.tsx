@@ -63,7 +63,7 @@ export function ChartFrame(props: ChartFrameProps) {
       <figcaption>
         <b id={name}>{title}</b>
         <LinkButton
-          // There are four such buttons, so each accessible name adds its chart's title after the visible text.
+          // Each of the four charts has this button, so its accessible name appends the chart's title.
           aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
           onClick={() => setAsTable(!asTable)}
         >
@@ -193,7 +193,7 @@ interface ViolationLayout {
   /** X positions of the violations, merged to at most one per 6 px. */
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
-  /** Rows needed: 0 without violations, 2 if the label does not fit beside the crosses, otherwise 1. */
+  /** Rows needed for the violation markers: 0 without violations, 2 if the label does not fit beside them, else 1. */
   readonly lanes: 0 | 1 | 2;
 }
 

@@ -67,7 +67,7 @@ export function messagesOf(
   };
 }
 
-/** Per column, the maximum number of lagging replicas and of diverged keys in any sample. */
+/** Per chart column, the peak number of lagging replicas and of diverged keys. */
 export function divergenceSeries(
   columns: Columns,
   { list }: Samples,

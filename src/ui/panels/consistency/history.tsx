@@ -108,7 +108,7 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   if (history.judged.kind === 'broken') return null;
   if (!promises) return again && <CheckingModels />;
   const { ladder: report, rules } = promises;
-  // Transactional histories have isolation levels instead, which are shown above.
+  // For a transactional history, isolation levels are shown above instead of consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)
     return <InvariantResults rules={rules} run={null} />;
   return (

@@ -40,7 +40,7 @@ export function InvariantResults({
   );
 }
 
-/** An invariant is never undecided: it is violated, held, or was never tested. */
+/** An invariant's status: violated (`broken`), `held`, or never tested (`vacuous`). It is never undecided. */
 function standingOf({ verdict }: InvariantReport): 'held' | 'broken' | 'vacuous' {
   if (verdict === 'violated') return 'broken';
   return verdict === 'ok' ? 'held' : 'vacuous';

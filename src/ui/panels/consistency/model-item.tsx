@@ -8,7 +8,7 @@ export function ModelListItem(props: {
   readonly name: string;
   readonly term: string;
   readonly means: string;
-  /** The result as text. */
+  /** The consistency model's check result, as text. */
   readonly stands: string;
   /** The evidence, shown only if the model is violated. */
   readonly children: ReactNode;

@@ -22,7 +22,7 @@ export function OperationSentences({ operations }: Pick<Explanation, 'operations
   );
 }
 
-/** Only the reasoning, for use next to a table or diagram that already shows the operations. */
+/** Renders only a proof's reasoning, for use beside a table or diagram that already shows the operations. */
 export function Reasons({ explanation }: { readonly explanation: Explanation }) {
   const { records } = useHistoryCheck();
   return reasonSentences(records, explanation).map((sentence) => <p key={sentence}>{sentence}</p>);

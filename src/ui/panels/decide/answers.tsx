@@ -1,4 +1,4 @@
-/** The form: data centres and their traffic, round trips, the kind of data, and the deadline. */
+/** The consistency-level advisor's form: data centres and their traffic, round-trip times, kind of data and deadline. */
 import { useState } from 'react';
 import { CITY_NAMES, DECISION_DATA, DECISION_LEVELS } from '../../../engine/internal.ts';
 import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.ts';
@@ -76,7 +76,7 @@ function Paste({ text, table, ticked }: Props & Pick<Draft, 'table' | 'ticked'>)
           onChange={({ target }) =>
             target.value.trim() === '' ? draft.edit({}) : draft.read(target.value)
           }
-          // A second table replaces the first.
+          // If the field already holds a table, select it so that the pasted text replaces it.
           onPaste={({ currentTarget }) =>
             currentTarget.value.includes('\n') && currentTarget.select()
           }

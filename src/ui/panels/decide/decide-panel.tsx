@@ -1,4 +1,4 @@
-/** The decision view: five answers on the left; the recommendation and the grid that it rests on, on the right. */
+/** The consistency-level advisor: five inputs on the left; the recommendation and its grid of results on the right. */
 import { useMemo, useState, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -184,7 +184,7 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
   );
 }
 
-/** Its content exists only while it is open. */
+/** A collapsible section whose content is mounted only while it is open. */
 function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (

@@ -1,4 +1,4 @@
-/** The load of each level, measured while this is shown. */
+/** Shows how each consistency level performs under load. Measures only while mounted. */
 import { useEffect } from 'react';
 import { line, scaleLog } from 'd3';
 import { useStore } from 'zustand';
@@ -20,7 +20,7 @@ import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';
 
 const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 };
-/** With the colours, these tell eleven lines apart. */
+/** Dash patterns that, combined with the colours, distinguish up to eleven chart lines. */
 const DASHES = ['', '7 3', '2 3', '9 3 2 3', '13 4'];
 const styleOf = (i: number) => ({ 'data-line': i % 4, strokeDasharray: DASHES[i % DASHES.length] });
 
@@ -95,7 +95,7 @@ export function LoadSection(props: {
   );
 }
 
-/** Both axes are logarithmic. A dot marks the highest rate that held. */
+/** A log-log load chart. A dot marks the highest request rate that each consistency level sustained. */
 function Chart(props: {
   readonly text: DecideMessages;
   readonly title: string;

@@ -14,16 +14,16 @@ function numberIn(typed: string): number {
   return /^\d*\.?\d+\.?$/.test(plain) ? Number(plain) : NaN;
 }
 
-/** Reports each valid value as it is typed. Anything else is marked, and goes when the field is left. */
+/** A number input that reports each valid value as it is typed. Invalid text is flagged, and discarded on blur. */
 export function DecisionField(props: {
   readonly text: DecideMessages;
   readonly label: string;
-  /** Shown beside the label. Without it the label is only read out. */
+  /** Text shown beside the label. If omitted, the label is for screen readers only. */
   readonly hint?: string;
   readonly value: number | null;
   readonly range: readonly [least: number, most: number];
   readonly isWhole?: boolean;
-  /** What an empty field stands for. Without it the field must not be empty. */
+  /** Describes what an empty field means. If omitted, the field is required. */
   readonly placeholder?: string;
   readonly parse?: (typed: string) => unknown;
   readonly onChange: (value: number) => void;

@@ -1,4 +1,4 @@
-/** The grid of level x failure, and the cell that is opened below it. */
+/** The results grid of consistency levels by failure scenarios, with the selected cell's details below. */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../../engine/internal.ts';
@@ -33,7 +33,7 @@ export function DecisionGrid(props: {
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
-  // On a phone, and where the failures are many, the levels are the columns.
+  // Failures are the columns only on a wide screen with few of them; otherwise consistency levels are.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {
@@ -44,7 +44,7 @@ export function DecisionGrid(props: {
   const column = plan.columns.findIndex(({ id }) => id === opened?.failure);
   const cell = cells[row]?.[column];
   const [rows, columns] = turned(
-    // On a phone, LOCAL_QUORUM may break after its underscore.
+    // On a phone, add a zero-width space so that a name such as LOCAL_QUORUM can wrap at the underscore.
     isWide ? levels : levels.map((name) => name.replace('_', '_\u200b')),
     failures,
   );
@@ -156,7 +156,7 @@ function OpenedCell(props: {
   );
 }
 
-/** A table that may be wider than a phone, and can then be scrolled by keyboard too. */
+/** Wraps a table that may be wider than the screen, so that it can also be scrolled by keyboard. */
 export function Scrolling(props: { readonly label: string; readonly children: ReactNode }) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role

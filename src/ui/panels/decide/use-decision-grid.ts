@@ -9,16 +9,16 @@ import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
 import { draft, gridRuns } from './jobs.ts';
 
-/** How long typing must pause before the runs start again, in ms. */
+/** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
 
-/** Reads the decision that the address names, once. */
+/** Loads the form's inputs from the URL's query parameter, unless they are already loaded. */
 export function openAddressed(): void {
   const value = new URLSearchParams(location.search).get(PAGES.decide);
   if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
 }
 
-/** The file once typing has paused. It is kept in the address, so that a reload returns to it. */
+/** Debounces the form's inputs (`file`), and stores them in the URL so that a reload restores them. */
 function useSettledFile(file: DecisionFile): DecisionFile {
   const [settled, setSettled] = useState(file);
   useEffect(() => {
@@ -34,7 +34,7 @@ function useSettledFile(file: DecisionFile): DecisionFile {
   return settled;
 }
 
-/** The run behind this page cannot be seen, and would take a core. */
+/** Pauses the main run, which is hidden behind this page and would occupy a CPU core. */
 export function usePausedRun(): void {
   const { app } = useShell();
   useEffect(() => {
@@ -44,7 +44,7 @@ export function usePausedRun(): void {
   }, [app]);
 }
 
-/** Measures the grid of the answers while the component is mounted. */
+/** Simulates the results grid for the form's inputs while the component is mounted. */
 export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
   const file = useSettledFile(typed);
   const resolved = useMemo(() => resolveDecision(file), [file]);

@@ -79,8 +79,8 @@ export function DecisionsPanel() {
 }
 
 /**
- * Returns a function that gives what was known before a decision: the text `decision.ID.seen`, filled in with the
- * metrics at that time.
+ * Returns a function that gives the case study's text about what the operator knew just before a decision, with the
+ * metrics of that time.
  */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();

@@ -10,7 +10,7 @@ import { InputField, NameField, PicksField, useOptions, useSet } from './fields.
 import { AddButton, Item, Section } from './folds.tsx';
 import { useAppend } from './topology-sections.tsx';
 
-/** The first nine named cuts can be triggered with the keys 1 to 9. */
+/** The scenario's first nine named partitions can be triggered with the keys 1 to 9. */
 const KEYS = 9;
 
 export function NamedCuts() {
@@ -53,8 +53,8 @@ export function CablesField(props: {
   const { draft, says: text } = useEditor();
   const set = useSet();
   const choose = (fibres: readonly string[]) => {
-    // Links already in the cut keep the point at which they are cut; a newly added link is cut in the middle (500
-    // per mille).
+    // `where` is each link's cut position, per mille of its length. Keep existing positions, and cut a new link in the
+    // middle.
     const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
     set(path, { ...of, fibres, ...(where && { where }) });
   };

@@ -35,7 +35,7 @@ function useFold(path: string) {
 export function Section(props: {
   readonly name: SectionName;
   readonly count?: number;
-  /** Paths whose errors count for this section. Defaults to the section's name. */
+  /** Field paths whose validation errors are attributed to this section. Defaults to the section's name. */
   readonly paths?: readonly string[];
   readonly children: ReactNode;
 }) {

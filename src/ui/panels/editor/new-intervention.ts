@@ -37,7 +37,10 @@ function leftCut({ timeline }: Scenario): string[] {
   return [...cut];
 }
 
-/** A strategy may move a service to other hosts, and the timeline must be valid under each strategy. */
+/**
+ * The hosts that run `service` under every strategy. A strategy may move the service, and an intervention must be valid
+ * under all of them.
+ */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
   const moves = Object.values(draft.strategies ?? {})
@@ -66,7 +69,7 @@ export function defaultIntervention(
   const other = draft.hosts[1]?.id;
   switch (kind) {
     case 'cut': {
-      // Prefer the first named cut, because a single link often partitions nothing.
+      // Prefer the scenario's first named partition, because cutting a single link often partitions nothing.
       const fibres = draft.cuts[0]?.fibres ?? [fibre ?? ''];
       return fibre === undefined ? null : { kind, at, fibres: [...fibres] };
     }
@@ -142,7 +145,7 @@ function defaultClientIntervention(
   }
   const key = phone.key ?? Object.keys(service.initial)[0];
   if (key === undefined) return null;
-  // For data types with their own operations, default to a read.
+  // If the key's data type has custom operations, default to a read.
   const change =
     datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
   const act = change

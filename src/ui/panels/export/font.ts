@@ -1,7 +1,7 @@
 /** Embeds the Devanagari web font in an exported image, if the page had to load it. */
 
 const DEVANAGARI = /U\+0?900/i;
-/** The embedded font's family name. It is listed first, so that text is redrawn once the font has loaded. */
+/** Family name of the font that is embedded in exported images. */
 export const EMBEDDED_FONT_FAMILY = 'Carried';
 
 const inBase64 = (bytes: Uint8Array): string =>

@@ -65,7 +65,7 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The caption as a locked run would show it, which leaves out prompts to click or tap. */
+/** The caption for the exported image, built as for a read-only run so that it has no prompts to click or tap. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 

@@ -1,6 +1,6 @@
 /**
- * The connectivity grid: rows are senders, columns are receivers, and each cell toggles one direction. Arrow keys
- * move between cells.
+ * The connectivity grid: rows are senders, columns are receivers, and each cell blocks or unblocks one direction. Arrow
+ * keys move between cells.
  */
 import { useRef, useState } from 'react';
 import type { ComponentProps, KeyboardEvent } from 'react';
@@ -38,8 +38,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * The intervention that blocks (or holds) all these host pairs, or reopens them if all are already blocked (or
- * held).
+ * The intervention that toggles a fault (blocking or holding messages) on these host pairs: off if all have it,
+ * otherwise on.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

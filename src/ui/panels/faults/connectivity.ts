@@ -6,8 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * The state of the direction `from` -> `to`. A block or hold takes priority, since it outlasts repairs and
- * restarts.
+ * The connectivity state from `from` to `to`. Blocked or held messages take priority, since those faults outlast
+ * repairs and restarts.
  */
 export function linkStateBetween(
   { faults, groups }: Network,
@@ -32,8 +32,8 @@ export type HostIsolation =
   | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
 
 /**
- * How blocks alone isolate a host: `dumb` cannot send, `deaf` cannot receive, `alone` is both, and `some-deaf`
- * cannot send to some hosts.
+ * Classifies a host's isolation by message blocks alone: `dumb` cannot send, `deaf` cannot receive, `alone` is both,
+ * and `some-deaf` cannot send to some hosts.
  */
 export function hostIsolation(
   { faults }: Network,

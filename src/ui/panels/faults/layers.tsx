@@ -34,7 +34,7 @@ export function faultMapLayers(props: {
   readonly says: FaultMessages;
   readonly state: Pick<State, 'scenario' | 'slice' | 'panel'>;
   readonly replicas: readonly ReplicaFrame[];
-  /** Duration of the draggable storm (which makes links lossy) that the user is placing, or null if there is none. */
+  /** Duration of the storm (a draggable area of message loss) that the user is placing, or null. */
   readonly storm: number | null;
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;

@@ -72,8 +72,8 @@ const RECEIVER_OFFSET = 240;
 type Pair = readonly [from: string, to: string];
 
 /**
- * A named one-way cut blocks many host pairs. Replaces those pairs with the cables that the cut crosses, so that
- * only those cables are marked.
+ * Replaces the many host pairs that a predefined one-way partition blocks with the few links that it crosses, to keep
+ * the map readable.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -199,8 +199,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Short descriptions of a replica's faults, except crash and pause, which its status light shows. The map's labels
- * (`plates`) also omit blocks towards only some hosts, which are drawn as chevrons.
+ * Short descriptions of a replica's faults, except crash and pause. With `plates` (labels on the map), omits partial
+ * blocks, which the map draws as icons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

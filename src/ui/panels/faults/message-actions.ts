@@ -8,10 +8,10 @@ import { amountAsked } from '../../text/phone-text.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** How long a message is delayed by a timed hold: long enough to arrive after any message that it was racing with. */
+/** How long a timed hold delays a message: long enough for any competing message to arrive first. */
 const TIMED_HOLD: Micros = 1_000_000;
 
-/** Describes a message and its operation: "Asha’s request · pay ₹400". */
+/** Describes a message and its client's operation, e.g. "Asha’s request · pay ₹400". */
 export function flightText(
   context: FaultTextContext,
   flight: FlightFrame,

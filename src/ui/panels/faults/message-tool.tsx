@@ -38,8 +38,7 @@ interface ToolProps {
 }
 
 /**
- * Where a message can be tapped: where it is drawn or, if its client's map pin covers it, just beside the pin. A
- * reply spends most of its flight under the pin.
+ * The point at which a message can be tapped: its position or, if a client's map pin covers that, just beside the pin.
  */
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;
@@ -52,7 +51,7 @@ function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | 
   return messagePosition(routes, dot);
 }
 
-/** Hit targets for the visible messages. Those under a value label or pin are skipped, as those handle the tap. */
+/** Hit targets for the visible messages. Skips those under a value label or client pin, which takes the tap. */
 function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): readonly Spot[] {
   const routes = routesOf(layout);
   const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));

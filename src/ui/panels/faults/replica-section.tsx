@@ -11,7 +11,7 @@ import { Presets } from './presets.tsx';
 import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
-/** Clock offsets: none, typical drift without NTP, one bad NTP reply (both signs), and a wrong minute. */
+/** Preset clock offsets: none, typical drift without NTP, one bad NTP reply (either sign), and a minute off. */
 const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
 /** Extra fsync latency: none, and a slow, a stalling and a failing disk. */
 const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;
@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Offered where the host has a replica of a service with a leader: the service on screen, if it is one. */
+/** Leadership controls, shown if the host has a replica of a leader-based service. Prefers the displayed service. */
 function Leadership({
   breaking,
   now,

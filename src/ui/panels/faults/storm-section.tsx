@@ -33,8 +33,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
-            // Wait a frame, so that the closing panel restores the keyboard focus before the draggable storm takes
-            // it.
+            // Wait a frame, so that the closing panel restores the keyboard focus before the storm tool takes it.
             requestAnimationFrame(() => screen.setState({ storm: lasts }));
           }}
         >

@@ -1,6 +1,6 @@
 /**
- * The draggable storm, also moved with the arrow keys. On release it makes the cables under it lossy. Simulated
- * time is paused while it is being placed.
+ * The storm tool: an area moved over the map by dragging or with the arrow keys. On release it makes the links under it
+ * lossy. Simulated time is paused meanwhile.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';

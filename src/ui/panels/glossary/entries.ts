@@ -54,7 +54,9 @@ const TRAFFIC = { 'crowd.size': 12 };
 const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
 const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
 const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
-/** CheckQuorum is off, or the old leader would step down before two leaders were visible. */
+/**
+ * Injects a Raft bug that allows two leaders, and disables CheckQuorum so that the old leader does not step down first.
+ */
 const BUG = {
   'services.main.raft.bug': 'majority-of-reachable',
   'services.main.raft.checkQuorum': false,
@@ -64,10 +66,10 @@ const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
 const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
 const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
 const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
-/** Links that, when cut, leave the leader connected only to Andheri. */
+/** Links that, when cut, leave the leader connected only to the replica at the Andheri site. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
-/** Two payments at the same moment, of which the balance covers only one. */
+/** Two simultaneous payments, when the balance covers only one of them. */
 const CONTENDED = mumbaiRun('tunable', [pay(2, 'asha', 400), pay(2, 'ravi', 300)], {
   'services.main.read': 'SERIAL',
   'services.main.write': 'SERIAL',

@@ -12,7 +12,7 @@ export interface EntryProps {
   readonly term: Term;
 }
 
-/** The entry's heading. `data-term` makes it the term's first occurrence, so the entry does not link to itself. */
+/** A glossary entry's heading. `data-term` stops the term from being auto-linked inside its own entry. */
 export function Name({ says: text, term }: EntryProps) {
   return (
     <>

@@ -22,7 +22,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openStage(example.system);
-    // Start the scripted demo only once the worker has loaded the case study's run.
+    // Start the scripted demo only after the worker has loaded the case study's run.
     const stop = app.store.subscribe(({ run, scenario, replaying }) => {
       const isWanted = run.scenario === example.system;
       if (isWanted && (scenario.name !== example.system || replaying !== null)) return;

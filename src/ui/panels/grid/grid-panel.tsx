@@ -1,6 +1,6 @@
 /**
- * A grid of a case study's strategies against its scenario variants. Each cell is measured from its own run, which
- * a click opens.
+ * A grid of a case study's strategies against its scenario variants. Each cell is measured from a separate run, which a
+ * click opens.
  */
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';

@@ -110,7 +110,7 @@ export function GridProgress(props: {
   const { says, done, of, running, onStop, onStart } = props;
   return (
     <div className="grid-progress">
-      {/* The button stays after measuring has finished, because it may have the focus. */}
+      {/* Keep the button after measuring has finished, because removing it could drop the keyboard focus. */}
       <QuietButton aria-disabled={done === of} onClick={running ? onStop : onStart}>
         {done === of ? says.done : running ? says.stop : says.resume}
       </QuietButton>

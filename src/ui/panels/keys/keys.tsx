@@ -1,4 +1,7 @@
-/** Lists the keyboard shortcuts, with a switch to disable single keys for speech input or browser conflicts. */
+/**
+ * Lists the keyboard shortcuts, with a switch to disable single-key ones, which can conflict with speech input or the
+ * browser.
+ */
 import type { PanelId } from '../../../store/state/state.ts';
 import { cutName } from '../../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
@@ -15,7 +18,7 @@ export function KeysPanel() {
   const on = useApp((state) => state.singleKeys);
   const { list, names, clicks } = messages.keys;
   const { language } = useShell();
-  // The first nine named cuts can be triggered with the keys 1 to 9.
+  // The scenario's first nine named partitions can be triggered with the keys 1 to 9.
   const cuts = useApp(({ scenario }) => scenario.cuts)
     .slice(0, 9)
     .map(({ id }) => cutName(words, id))

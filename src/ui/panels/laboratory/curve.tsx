@@ -11,8 +11,8 @@ import '../charts/charts.css';
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
 /**
- * Multiplier for times in milliseconds. The axis code takes microseconds and labels them as seconds, so this makes
- * 1 ms appear as "1".
+ * Scales milliseconds for the shared time axis, which divides by a million (µs to s), so that its labels read in
+ * milliseconds.
  */
 const ONE = 1_000_000;
 

@@ -22,7 +22,7 @@ export function ClassroomPanel() {
   const isPresenting = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
-  // The chosen talk, identified by its length in minutes; 0 means use the currently open lesson instead.
+  // The chosen presentation, identified by its length in minutes; 0 means use the open lesson instead.
   const [talk, setTalk] = useState<number>(lesson ? running : 20);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   if (!context) return null;

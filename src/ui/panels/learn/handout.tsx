@@ -28,10 +28,7 @@ const HASH_SHOWN = 8;
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
 
-/**
- * The handout's exercises: those in the talk, then, as homework, others from the lessons that the talk draws on,
- * up to `TASKS`.
- */
+/** The handout's exercises, at most `TASKS`: those in the presentation, then others from the same lessons as homework. */
 function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))

@@ -13,10 +13,7 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/**
- * What demonstrates each interview question: a lesson and the caption key of one of its steps, or a built-in case
- * study.
- */
+/** The demo for each interview question: a lesson step (by lesson and caption key) or a built-in case study. */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {
@@ -34,7 +31,7 @@ export const INTERVIEW_DEMOS: Readonly<
   proof: ['beat', 'twoMachines'],
 };
 
-/** The built-in case studies that show each answer at work. */
+/** For each interview question, the built-in case studies that illustrate its answer. */
 export const INTERVIEW_SYSTEMS: Readonly<
   Record<QuestionId, readonly { readonly system: string }[]>
 > = {
@@ -76,7 +73,7 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
   const { interview: text } = context.says;
   const { app } = useShell();
   const player = usePlayer();
-  // Seconds left. Null if the timer has not started; 0 shows the model answer.
+  // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.
   const [left, setLeft] = useState<number | null>(null);
   useEffect(() => {
     if (!left) return undefined;

@@ -8,7 +8,7 @@ import { openSystem } from '../systems/open-system.ts';
 const loadTexts: Load<Texts> = async (language) =>
   (await import('../../base/load-system.ts')).loadTexts(language);
 
-/** Links to case studies, under their own names. An id that is not built in gets none. */
+/** Links to case studies, labelled with their names. Ids that are not built in are skipped. */
 export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {
   const { app } = useShell();
   const texts = useLazy(loadTexts);

@@ -1,7 +1,7 @@
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import './tick.css';
 
-/** `wrong` means failed, while `open` means not met yet. Omit `label` if the adjacent text says the same. */
+/** A status icon: `met`, `open` (not met yet) or `wrong` (failed). Omit `label` if adjacent text says the same. */
 export function Tick(props: { readonly is: 'met' | 'open' | 'wrong'; readonly label?: string }) {
   const { is, label } = props;
   return (

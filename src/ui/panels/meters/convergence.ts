@@ -4,7 +4,7 @@ import type { RunSummary } from '../../../store/state/state.ts';
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 
 export type ConvergenceAfterRepair =
-  /** `apart`: a link is still cut, blocked or holding messages. `no-repair`: no fault has been repaired yet. */
+  /** `apart`: a link is still cut, blocked or withholding messages. `no-repair`: no fault has been repaired yet. */
   | { readonly kind: 'apart' | 'no-repair' }
   /** The replicas still differ, `after` microseconds since the repair. */
   | { readonly kind: 'not-yet'; readonly after: Micros }

@@ -166,8 +166,8 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // With several services the count is not a link: it covers all of them, and there is no combined list of
-  // operations to open.
+  // Number of operations that a click on the request count lists. 0 (not clickable) with several services, which have
+  // no combined list.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

@@ -13,14 +13,14 @@ import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
 /**
- * The host of each replica, indexed by slot: the engine's replica number, which runs on from one service to the
- * next.
+ * The host of each replica, indexed by slot (the replica's index when all services' replicas are numbered
+ * consecutively).
  */
 function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/** The number of replicas in the service being viewed, or in all services if they are shown as one. */
+/** Number of replicas in the service being viewed or, if the user has no choice of what to view, in all services. */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

@@ -104,7 +104,7 @@ function medianLatency(operations: readonly OperationRecord[]): number | null {
   return times[Math.floor((times.length - 1) / 2)] ?? null;
 }
 
-/** One row per delay, with its source. The last two are measured in the current run. */
+/** One table row per modelled delay, with its source. The last two are measured in the current run. */
 function delayRows(
   { modelCard: words }: InsideMessages,
   card: ModelCard,

@@ -23,7 +23,7 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const opening = useApp((state) => state.openingStep !== null);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
-  // The protocols that agree on blocks list no defaults of an original system.
+  // Hide this section for blockchain protocols, which have no real system's defaults to compare with.
   if (!on && beside.every(({ ours }) => agreesOnBlocks(ours.model.mode))) return null;
   return (
     <section className="originals">

@@ -25,7 +25,10 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
   );
 }
 
-/** A run opens with its incident report: at its end if it is broken, and else while the failure still lasts. */
+/**
+ * A button that opens a failure test's run with its incident report: at the end for a violation or a restart test, else
+ * just before the fault is repaired.
+ */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
   const { w, operate, plan, one, what } = props;
   const at = one.verdict === 'broken' || one.test === 'restart' ? one.until : plan.to - 1;

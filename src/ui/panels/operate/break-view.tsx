@@ -32,7 +32,7 @@ export function BreakView(props: ViewProps) {
               {says.goals[goal]}{' '}
               {goal === 'outage' && <small>({says.outageMeans({ time: duration(OUTAGE) })})</small>}
             </h3>
-            {/* Only the result is announced, not every run. */}
+            {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}
             <output>{isOver && headline}</output>
             {found && (

@@ -1,4 +1,4 @@
-/** What an operator sees while the run plays: alerts, suspicions and KPIs. */
+/** The operator's monitoring view of the playing run: alerts, suspected faults and KPIs. */
 import { ALERTS, KPIS, TARGETS } from '../../../engine/internal.ts';
 import type { Alert, HostSuspicion, Incident, TargetPreset } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';

@@ -31,7 +31,7 @@ export function OpenButton(props: {
   );
 }
 
-/** One button both starts and stops, so that it keeps the focus. */
+/** Starts or stops a job. A single button does both, so that it keeps the keyboard focus. */
 export function JobButton(
   props: ViewProps & {
     readonly job: OperateState['running'];
@@ -68,7 +68,7 @@ const UNITS = {
   count: { sign: '', scale: 1, most: 1_000_000 },
 } as const;
 
-/** Takes a decimal comma and the unit's sign. Anything else that is no number in range is marked, and changes nothing. */
+/** A number input that accepts a decimal comma and a unit symbol. Invalid or out-of-range text is flagged and ignored. */
 export function LimitField(props: {
   readonly w: Wording;
   readonly label: string;

@@ -45,7 +45,7 @@ export interface OperationProofRole {
   readonly text: string;
 }
 
-/** Rows shown at first (the latest), and added by each click on "earlier". */
+/** Number of rows (the latest) shown at first, and added by each click on "earlier". */
 const ROWS = 50;
 
 export function OperationTable({

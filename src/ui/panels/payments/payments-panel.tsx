@@ -15,7 +15,7 @@ import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use
 
 /** Infers how a multi-step payment handles timeouts, from the calls that it is defined to make. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // A scenario's own table of `pay` requests may do anything, so nothing is said about it.
+  // A scenario's custom `flow` for `pay` requests can do anything, so do not classify it.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

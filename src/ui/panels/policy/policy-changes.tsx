@@ -1,4 +1,4 @@
-/** Lists a policy's latest changes, with what each replica saw. */
+/** Lists the latest changes made by a service's adaptive policy, with the signals that each replica observed. */
 import { lineOfNote } from '../../../engine/index.ts';
 import { loadPolicyMessages } from '../../../i18n/catalogues.ts';
 import { moment } from '../../../i18n/format.ts';
@@ -8,7 +8,7 @@ import { sentenceOf } from '../../text/sentence.ts';
 import { useTimelineText } from '../../text/time-kit.ts';
 import './policy-chart.css';
 
-/** Earlier changes appear when the playhead moves back. */
+/** Number of latest policy changes listed. Seeking back reveals earlier ones. */
 const LISTED = 6;
 
 export function PolicyChanges() {

@@ -1,4 +1,6 @@
-/** Draws, for each region, when a rule was in force at each replica, under the share of requests that were not answered. */
+/**
+ * Charts, per region, the share of unanswered requests and, below it, when each policy rule was active at each replica.
+ */
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
@@ -101,7 +103,7 @@ const RECENT: Micros = 12 * SECOND;
 export function RecentPolicy() {
   const says = useLazy(loadPolicyMessages);
   const from = useApp(({ slice }) => Math.max(0, slice.time - RECENT));
-  // The replicas' labels already show what other rules do, and the chart would cover them on a phone.
+  // Show the chart only for policy rules that set consistency levels; the map already shows the effects of other rules.
   const setsLevels = useApp(({ scenario }) =>
     focusOf(scenario).settings.policy?.rules.some(({ read, write }) => read ?? write),
   );

@@ -1,4 +1,4 @@
-/** What the map and the timeline show of the policy of the service in view. */
+/** View model of the displayed service's adaptive policy, for the map and the timeline. */
 import { resolveServiceInMode } from '../../../engine/index.ts';
 import type { Micros } from '../../../engine/index.ts';
 import { SECOND, activeRules, isServed } from '../../../engine/internal.ts';
@@ -13,8 +13,8 @@ type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that names what a replica does under a rule: its levels, or else the rule's name. Without a rule
- * that is the service's own levels, or '' if it has none.
+ * Returns a function that labels a policy rule by the consistency levels it sets, or else by its name. For null it
+ * gives the service's default levels, or '' if it has none.
  */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);
@@ -28,12 +28,12 @@ export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | n
   };
 }
 
-/** The distinct names of the rules that are turned on, from the last rule to the first. */
+/** The distinct names of the enabled policy rules, in reverse order. */
 export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
   ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
 ];
 
-/** Each replica of the service in view, with the changes that its policy has made. */
+/** Each replica of the displayed service, with the changes that the adaptive policy has made to it. */
 export function policyReplicas({ scenario, slice }: Shown) {
   const { service, settings } = focusOf(scenario);
   return slotsOf(scenario, service).map((slot, replica) => {
@@ -45,14 +45,14 @@ export function policyReplicas({ scenario, slice }: Shown) {
   });
 }
 
-/** The periods from `from` to `to` in which a rule was in force. */
+/** The intervals between `from` and `to` during which a policy rule was active. */
 export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: Micros) =>
   changes.flatMap(({ time, rule }, index) => {
     const end = changes[index + 1]?.time ?? to;
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/** The finished requests to these replicas, by the second from `from` on in which they were invoked. */
+/** Counts total and unanswered finished requests to these replicas, per second of invocation since `from`. */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

@@ -14,11 +14,11 @@ const page = document.documentElement;
 const ON: ReadonlySet<string> = new Set(['PageDown', 'ArrowRight', 'ArrowDown']);
 const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
-/** Text inputs, in which keys are left alone. */
+/** Text inputs, in which the presentation remote's keys are not intercepted. */
 const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
 /**
- * Controls that use the arrow keys. The keys are left to such a control only if it was focused by keyboard, not by
- * a pointer.
+ * Controls that handle the arrow keys themselves when focused by keyboard. Elsewhere the arrows act as the presentation
+ * remote.
  */
 const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
 
@@ -32,7 +32,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // No Undo in the guided intro, which simply restarts, or in a locked run, which keeps its interventions.
+  // Offer Undo only in an unlocked run outside the guided intro; elsewhere a restart discards nothing.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

@@ -1,6 +1,6 @@
 /**
- * The presenter's demo script: pay, compare modes, cut, pay on both sides, compare again, repair, then the guided
- * intro. After that come the case studies with their demos, and then the intro again.
+ * The order of the demo steps in presenter view: a payment and a partition under each mode, a repair, the guided intro,
+ * then the case studies.
  */
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Presenter view: light theme, screen wake lock and remote control. It ends with its button, Back, leaving full
- * screen, or Escape if full screen was refused.
+ * Presenter view: light theme, screen wake lock and remote control. It ends on its exit button, browser Back, leaving
+ * full screen, or Escape if full screen was refused.
  */
 import * as back from '../../base/back.ts';
 import type { ShellContext } from '../../base/context.ts';

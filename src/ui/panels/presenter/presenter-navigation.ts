@@ -1,6 +1,6 @@
 /**
- * Single-key navigation in presenter view: steps through the guided intro, then through the run's events. When no
- * events remain, one press announces the next demo step and the following press performs it.
+ * Single-key navigation in presenter view: steps through the guided intro, then through the run's events. When none
+ * remain, one key press announces the next demo step and another performs it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -19,12 +19,9 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 interface PresenterState {
   /** The current case study, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
-  /** True if the next demo step has been announced and is waiting for a press. */
+  /** True if the next demo step has been announced and a key press will perform it. */
   readonly offered: boolean;
-  /**
-   * The demo steps already performed, so that one that had no effect is not offered again. Each name includes the
-   * run's intervention count at the time.
-   */
+  /** The demo steps already performed, so that a step that had no effect is not offered again. */
   readonly shown: readonly string[];
   /** Median write latency under the previous mode, without a partition. Null if no comparison was started. */
   readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
@@ -56,8 +53,8 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The caption compares only CP with AP, so skip the tunable mode.
   if (isTuned(currentMode(state))) return null;
-  // An identical latency means that the run under the previous mode is still on screen, so there is nothing to
-  // compare yet.
+  // Right after a mode change the latency is still the previous mode's, so treat an identical value as not measured
+  // yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -82,7 +79,7 @@ function showNext(shell: PresenterShell): void {
   performDemoStep({ ...shell, system: presenterStore.getState().system }, step);
 }
 
-/** True if background clients run forever, so that stepping to the next reply is pointless. */
+/** True if background clients send requests forever, so that stepping to the next reply is pointless. */
 const isEndless = ({ scenario }: State): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);
 
@@ -93,7 +90,7 @@ export function goOn(shell: PresenterShell): void {
     presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
   if (state.openingStep !== null) {
     if (state.asked !== 'doors') actions.proceed();
-    // At the end of the guided intro, the first press only announces the next demo step, leaving the last screen
+    // At the end of the guided intro, the first key press only announces the next demo step, keeping the last screen
     // visible; the second performs it.
     else if (isAnnounced) showNext(shell);
     else presenterStore.setState({ offered: true });
@@ -135,11 +132,11 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
     if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
       presenterStore.setState({ offered: isEnd });
-      // Close the panel, which would cover the announcement.
+      // Close any open panel, which would cover the announcement of the next demo step.
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After an undo or restart, offer all steps again, unless a playing demo rewound the run itself.
+    // Fewer interventions mean an undo or a restart, so offer all demo steps again, unless a scripted demo caused it.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

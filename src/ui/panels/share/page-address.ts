@@ -1,4 +1,4 @@
-/** The address that links and QR codes give to other people, and who can open it. */
+/** Finds the base URL for shared links and QR codes, and which devices can open it. */
 import { useEffect, useState } from 'react';
 
 export interface PageAddress {

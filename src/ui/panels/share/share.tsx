@@ -46,8 +46,8 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     playing: false,
     lock,
     language: false,
-    // By default, put the timeline's other branches in the link only during a comparison; otherwise they just make
-    // the QR code denser.
+    // By default, include the run's other branches in the link only during a comparison; otherwise they just make the
+    // QR code denser.
     branches: comparing,
   });
   const { fragment, leftOut } = actions.link(chosen);

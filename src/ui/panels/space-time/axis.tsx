@@ -6,14 +6,14 @@ import type { DiagramLayerProps } from './operations.tsx';
 
 /** Font size of the labels, in em. */
 const SIZE = 0.82;
-/** Tick steps below this many microseconds need an extra decimal. */
+/** If axis ticks are less than this many microseconds apart, their labels need an extra decimal. */
 const FINE = 10_000;
 /** An idle period compressed by more than this factor gets a zigzag break mark. */
 const MUCH = 3;
 
 /** The playhead's label, shown when the playhead is before the diagram's end. */
 interface PlayheadTag {
-  /** `x` is the playhead's position; `from` and `wide` are the label's left edge and width. */
+  /** `x` is the playhead's position; `from` and `wide` are its label's left edge and width. */
   readonly x: number;
   readonly from: number;
   readonly wide: number;

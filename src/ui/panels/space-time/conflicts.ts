@@ -17,12 +17,15 @@ export interface DiagramConflict {
 
 /** A write that one replica never received from another. */
 interface Undelivered {
-  /** Id of the message that did not arrive. Null if none was sent because the partition was known. */
+  /** Id of the message that did not arrive. Null if the sender knew of the partition and sent none. */
   readonly flight: number | null;
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When the sender first had the write to send. */
+  /**
+   * When the missed write could first have been sent: its completion, or the time of the violation's cause if that is
+   * earlier.
+   */
   readonly at: Micros;
 }
 
@@ -56,8 +59,7 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // With cause `lag` the message did arrive, so there is nothing to draw. If no message was sent, the sender and
-  // receiver are known only when the cause is a cut.
+  // No lost message to draw: it only arrived late (`lag`), or it was never sent for a reason other than a cut.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };

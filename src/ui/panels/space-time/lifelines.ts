@@ -8,7 +8,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { slotsOf } from '../../text/slots.ts';
 
 interface Lifeline {
-  /** A replica's index (slot), or -(c + 1) for client c. */
+  /** The lifeline's endpoint: a replica's index (slot), or -(c + 1) for client c. */
   readonly end: number;
   readonly kind: 'person' | 'copy';
 }
@@ -111,7 +111,9 @@ export function lifelinesOf(
   return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
 }
 
-/** Merges adjacent intervals, which arise when a cut elsewhere did not affect these two replicas. */
+/**
+ * Merges adjacent intervals, which arise when a cut elsewhere splits an interval without affecting these two replicas.
+ */
 function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   const found: LifelineSpan[] = [];
   for (const { from, to } of spans) {

@@ -35,7 +35,7 @@ interface PlacedLabel {
   readonly x: number;
   readonly y: number;
   readonly mark: ReturnType<typeof ticketText>['mark'];
-  /** Undefined if only the status icon fits. */
+  /** The label's text. Undefined if only the status icon fits. */
   readonly text: string | undefined;
 }
 

@@ -42,7 +42,7 @@ export function DiagramViewport(props: ControlProps & DiagramProps & { readonly 
   const place = useRef<HTMLDivElement>(null);
   const size = useMeasured(place, props.wide ? measureEnlarged : measureDiagram, PHONE);
   const [run, violations] = useApp(useShallow((state) => [state.run, state.slice.violations]));
-  // Clamp the playhead to the diagram's end, which counts as the current time during playback.
+  // During playback the diagram lags slightly behind the playhead, so clamp the playhead to the diagram's end.
   const playhead = useApp((state) =>
     state.playhead < diagram.sight.until ? state.playhead : diagram.sight.until,
   );

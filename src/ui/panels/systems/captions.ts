@@ -1,11 +1,11 @@
-/** A demonstration's caption advances only once a step has taken effect, so that it never runs ahead of the screen. */
+/** Advances a scripted demo's caption only after a step has taken effect, so that it never runs ahead of the screen. */
 import type { Try } from '../../../engine/internal.ts';
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { State } from '../../../store/state/state.ts';
 
 type Steps = Try['steps'];
 
-/** Index of the step in `done` whose caption is due. `shown` is the current caption's index; -1 means none. */
+/** Index of the demo step in `done` whose caption should show now. `shown` is the current caption's index, or -1. */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);
   return next >= 0 && hasHadEffect(done.slice(0, next + 1), state)

@@ -92,15 +92,15 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The value that every replica shows before the thumbnail's animation starts. A service that coordinates payments
- * shows how many are unfinished, so 0.
+ * The value shown in a case study's thumbnail before it animates. A payment coordinator shows its count of unfinished
+ * payments, initially 0.
  */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);
 }
 
-/** Each replica's value label, on the side of its node where it covers no other; none if neither side is free. */
+/** Places each replica's value label on a free side of its node, or omits it if neither side is free. */
 function boardsOf({ nodes }: MapLayout, system: SystemRecord, now: Previewed | null): Board[] {
   const { scenario, track } = system;
   const { hosts } = mainService(scenario);
@@ -127,7 +127,7 @@ function boardsOf({ nodes }: MapLayout, system: SystemRecord, now: Previewed | n
       });
     const sides = [at.x + 18, at.x - 18 - width].filter(fits);
     const x = sides.find((side) => !coversNode(side)) ?? sides.at(-1);
-    // A city's racks are drawn at nearly one point, and share the first one's label.
+    // Hosts in one city are drawn at nearly the same point, so they share the first host's label.
     const isShared = labelled.some((one) => Math.hypot(one.at.x - at.x, one.at.y - at.y) < 18);
     boards.push({ host, at, width, x: x ?? 0, text: x === undefined || isShared ? '' : text });
   });
@@ -152,7 +152,7 @@ function Copy({ board: { at, text, x, width } }: { readonly board: Board }) {
 
 type Sight = 'never' | 'now' | 'earlier';
 
-/** When the element was in view. */
+/** Tracks whether the element is in the viewport `now`, was `earlier`, or `never` has been. */
 function useSight(place: RefObject<Element | null>): Sight {
   const [sight, setSight] = useState<Sight>('never');
   useEffect(() => {

@@ -16,7 +16,7 @@ type Led = Pick<ShellContext, 'app' | 'screen'>;
 
 interface Showing {
   readonly leave: () => void;
-  /** Null once the demonstration has ended. */
+  /** Skips to the demo's next step. Null once the demo has ended. */
   readonly hurry: (() => void) | null;
 }
 
@@ -129,7 +129,10 @@ function play({ app, screen }: Led, one: Try): void {
   hear(store.getState(), store.getState());
 }
 
-/** The caption tells what a try does, and a notice would cover the trail. */
+/**
+ * Dismisses Undo notices during a demo: its caption already describes each action, and a notice would cover the
+ * payment's call list.
+ */
 function dismissUndoNotice({ actions }: App, { notice }: State, before: State): void {
   if (notice !== before.notice && notice?.action === 'undo') actions.dismissNotice();
 }
@@ -148,11 +151,11 @@ function forgetLater({ app, screen }: Led): void {
   showing.set(app, { leave, hurry: null });
 }
 
-/** Restarts the scenario, undoably, if the run has been changed or played too far. Returns true if it restarted. */
+/** Restarts the scenario as an undoable step if the run was changed or played past `until`. Returns true if it did. */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // A run already played past `until` needs a restart too; otherwise the whole demo would be shown as "viewing the
-  // past".
+  // Also restart a run that was played past the demo's end (`until`), or the "viewing the past" notice would show
+  // throughout the demo.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
@@ -172,7 +175,7 @@ function actorsOf({ steps }: Try): readonly [string, string] {
   return [first, second];
 }
 
-/** Sets a phone's button to the amount and payee of the request that the try makes with that phone. */
+/** Sets a client's pay button to the amount and payee of the request that the demo makes for that client. */
 function offerAgain({ app, screen }: Led, action: Action): void {
   if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
   const { client } = action;
@@ -188,13 +191,15 @@ function offerAgain({ app, screen }: Led, action: Action): void {
   if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
 }
 
-/** Leaves side by side, unless the try is about to use it. */
+/** Closes the side-by-side view, unless the demo is about to use it. */
 function closeComparison({ store, actions }: App, steps: Try['steps']): void {
   const compares = actionsOf(steps).some(({ kind }) => kind === 'compare');
   if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
 }
 
-/** Waits for the try's earlier actions, so that the compared run has their settings too. */
+/**
+ * Opens a side-by-side comparison with `strategy`. Waits for the demo's queued actions, so that both runs include them.
+ */
 function compareWith({ store, actions }: App, strategy: string): void {
   actions.afterActions(() => {
     const state = store.getState();

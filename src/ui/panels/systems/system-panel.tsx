@@ -128,7 +128,7 @@ function TryRow({ says, one }: Props & { readonly one: Try }) {
 }
 
 /**
- * A table of common claims about the case study (texts `said.N`), each beside what the simulation measured
+ * A table of common claims about the case study (text keys `said.N`), each beside the simulation's result
  * (`measured.N`).
  */
 function OftenSaid({ says }: Props) {

@@ -33,7 +33,7 @@ const GROUPS = TOPICS.map((topic) => ({
 
 const headingId = (topic: Topic): string => `gallery-${topic}`;
 
-/** Not a link to a fragment, because the address's fragment holds the run. */
+/** Scrolls to a topic's heading. An anchor link would not do, because the URL fragment encodes the run. */
 function goTo(topic: Topic): void {
   const heading = document.getElementById(headingId(topic));
   heading?.focus({ preventScroll: true });

@@ -84,10 +84,7 @@ function ComparisonResult({
   );
 }
 
-/**
- * Returns which of the two runs still has diverged replicas. Such a run may yet lose writes, so its list of losses
- * so far understates them.
- */
+/** Says which of the two runs still has diverged replicas. Such a run may yet lose more writes than are listed. */
 function divergedIn({ here, there }: Comparison): 'here' | 'there' | 'both' | null {
   if (here.apart) return there.apart ? 'both' : 'here';
   return there.apart ? 'there' : null;

@@ -24,8 +24,8 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Pairs each operation that occurs only in this run with the identical request nearest in time that occurs only in
- * the other run: to the client they are one payment. Drops pairs with equal outcomes.
+ * Matches requests that the two runs make at different times: each is paired with the nearest identical one in the
+ * other run. Drops pairs with equal outcomes.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

@@ -18,8 +18,8 @@ const BY: Micros = 200_000;
 const MOST = 8;
 
 /**
- * Finds the newest branch that forked after time 0 and has interventions that `run` lacks, and returns those
- * interventions.
+ * Returns the interventions that `run` lost by forking: those in the newest branch that shares its start and has ones
+ * that `run` lacks.
  */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {

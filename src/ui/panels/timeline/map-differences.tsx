@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** The furthest that the playhead advances before the comparison with the other branch is recomputed. */
+/** How far the playhead may advance before the comparison with the other branch is recomputed. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

@@ -8,8 +8,7 @@ export function InThePast({ says: text }: { readonly says: TimeMessages }) {
     useShallow((state) => [
       state.playhead,
       state.frontier,
-      // Hide this "viewing the past" toast in these states: they show another toast, or offer their own way back
-      // to the present.
+      // Hide the "viewing the past" toast while another notice, a highlighted violation or a replay is showing.
       state.notice !== null || state.moment !== null || state.replaying !== null,
     ]),
   );

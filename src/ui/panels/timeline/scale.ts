@@ -1,6 +1,6 @@
 /**
- * Maps simulated time to positions on the timeline. Spans are round numbers, so that they rarely change. Idle time
- * between interventions can be collapsed: a payment takes 0.1 s and the next may come a minute later.
+ * Maps simulated time to positions on the timeline. Long idle periods can be collapsed, so that 0.1 s payments a minute
+ * apart stay visible.
  */
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -46,7 +46,7 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** Time left uncollapsed before an intervention, and after it to cover the reply. */
+/** Time shown at full scale before an intervention, and after it to include the reply. */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
 /** An idle period is drawn no wider than this duration. */
 const QUIET: Micros = 600_000;

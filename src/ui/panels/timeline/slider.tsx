@@ -92,7 +92,7 @@ export function TimeSlider({
   const line = useRef<HTMLDivElement>(null);
   const glides = playing && !held;
   const thumb = useThumb(line, scale, glides);
-  /** The x of a touch that has not moved yet, otherwise null. */
+  /** The x where a touch began, as long as it has not moved. Otherwise null. */
   const down = useRef<number | null>(null);
 
   const drag = ({ clientX }: PointerEvent): void => {

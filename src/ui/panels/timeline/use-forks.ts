@@ -1,4 +1,7 @@
-/** Shows a notice when an intervention at an earlier time creates a branch, listing the interventions left behind. */
+/**
+ * Shows a notice when an intervention at an earlier time creates a branch, listing the later interventions that the new
+ * branch lacks.
+ */
 import { useEffect } from 'react';
 import type { Intervention, Micros } from '../../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
@@ -30,7 +33,7 @@ export function useForks(context: TimelineTextContext): void {
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
-        // Skip forks made by an automatic demonstration: the user did not cause them, and undo reverts them.
+        // Skip forks made by a scripted demo: the user did not cause them, and undo reverts them.
         if (fork === null || screen.getState().showing?.over === false) return;
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });

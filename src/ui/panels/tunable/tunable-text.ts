@@ -19,7 +19,8 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // If the overlap equals the smaller quorum, it is exact rather than a lower bound.
+  // Say "at least" for the quorums' overlap unless it is the whole smaller quorum (`all`), in which case it cannot be
+  // larger.
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -28,7 +29,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names one side of a partition, or only some of its hosts if they differ in whether they can read and write. */
+/** Names a partition side, or a subset of its hosts if they differ in their ability to read and write. */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -45,7 +46,7 @@ function sideName(
   return text.side({ side: name, copies, of, standIns });
 }
 
-/** Unnamed sides are listed by their sites. A side with more sites than this is called "the others". */
+/** An unnamed partition side is described by its sites, or as "the others" if it has more than this many. */
 const MAX_LISTED_SITES = 3;
 
 function othersOf({ sides }: CutAbility): SideAbility | undefined {
@@ -56,7 +57,7 @@ function othersOf({ sides }: CutAbility): SideAbility | undefined {
 }
 
 /**
- * Describes which sides can still read and write during a named partition. Sides that can do the same share a
+ * Describes which sides can still read and write during a named partition. Sides with the same abilities share a
  * clause.
  */
 export function cutText(

@@ -84,7 +84,7 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
 }
 
-/** Describes the balance after a successful update, as reported in its reply. Otherwise null. */
+/** Describes the balance reported in a successful update's reply. Null for any other operation. */
 function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
   if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
   const left = balanceInReply(operation);

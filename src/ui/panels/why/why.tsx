@@ -165,10 +165,7 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/**
- * Labels a proof's first two operations as conflicting, and any others as the origin of the value that both
- * started from.
- */
+/** Assigns roles to a proof's operations: the first two conflict, and the rest wrote the value that both read. */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,

@@ -36,7 +36,7 @@ function dynamoRuns(
   };
 }
 
-/** With Paxos there is no read repair, and ballots decide the timestamps. */
+/** The features simulated when Dynamo uses Paxos: there is no read repair, and ballots set the timestamps. */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;

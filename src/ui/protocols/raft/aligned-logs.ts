@@ -9,7 +9,7 @@ export type CellState = 'committed' | 'uncommitted' | 'conflicting' | 'missing';
 
 export interface LogCell {
   readonly index: number;
-  /** Null if the log has no entry at this index, or the entry is older than those shown. */
+  /** The log entry at this index. Null if there is none, or if it is older than those shown. */
   readonly entry: InspectedEntry | null;
   readonly state: CellState;
 }
@@ -18,7 +18,7 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/** Returns the lowest index that all logs still show. */
+/** Returns the lowest log index that is still displayed for every replica. */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }

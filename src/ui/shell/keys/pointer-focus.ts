@@ -17,7 +17,8 @@ export interface PointerFocus {
  * hides its focus ring, even after a panel returns focus to it.
  */
 export function watchPointerFocus(root: Document): PointerFocus {
-  // All controls pressed since focus last moved by keyboard, since a panel returns focus to its opener.
+  // All controls clicked since focus last moved by keyboard. A set, because closing a panel refocuses the control that
+  // opened it.
   const pointed = new Set<Element>();
   const forget = (): void => {
     for (const control of pointed) control.removeAttribute('data-pointed');

@@ -1,4 +1,7 @@
-/** Plays a snip when a link is cut (with a vibration if supported), a thud on a partition, and a chime on repair. */
+/**
+ * Plays sound effects: a snip when a link is cut (with vibration if supported), a thud on a partition, and a chime on
+ * repair.
+ */
 import type { App } from '../../../store/state/app.ts';
 import type { Sound } from './sound.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The acceptor and the learner ("Paxos Made Simple", §2.2 and §2.3). Each handler returns its answer, which the
- * caller sends after the records written here, so no answer leaves before the disk has synced them.
+ * The Paxos acceptor and learner ("Paxos Made Simple", §2.2 and §2.3). Each handler persists its state and returns a
+ * reply, which the caller sends only after the disk has synced.
  */
 import type { Key } from '../../../model.ts';
 import { apply, stored } from '../store.ts';
@@ -47,7 +47,7 @@ function onPropose(
 ): PaxosMessage {
   const { promised, accepted, committed } = acceptorOf(step.state, key);
   if (isHigher(promised, ballot)) return { kind: 'paxos-reject', operation, key, ballot, promised };
-  // A Propose may arrive after its own Commit.
+  // A Propose may arrive after the Commit of the same ballot, and must not clear `committed`.
   const isKnown = committed && !isHigher(ballot, accepted!.ballot);
   save(step, key, { promised: ballot, accepted: proposal, committed: isKnown });
   return { kind: 'paxos-accepted', operation, key, ballot };
@@ -62,7 +62,7 @@ function onCommit(
   return { kind: 'paxos-commit-ack', operation, key, ballot, versionId: proposal.version.value.id };
 }
 
-/** Stores a chosen version. Saving the acceptor also syncs the version, even under a periodic commit log. */
+/** Stores a chosen version. Persisting the acceptor's state also syncs the version, even under a periodic commit log. */
 function learn(step: DynamoStep, key: Key, chosen: WritingProposal): void {
   apply(step, chosen.version);
   const before = acceptorOf(step.state, key);

@@ -1,11 +1,14 @@
-/** How long a proposer waits after losing. The wait is random, or two proposers could pre-empt each other forever. */
+/**
+ * How long a Paxos proposer waits after losing to a higher ballot. The wait is random, or two proposers could pre-empt
+ * each other forever.
+ */
 import type { Micros } from '../../../model.ts';
 import { NOT_HEARD } from '../round-trips.ts';
 import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** The winner needs at most this many rounds to finish. */
+/** Maximum number of Paxos rounds that the winning proposer needs to finish. */
 const ROUNDS = 4;
 
 /** The time that one round takes: the measured round trip to the farthest acceptor of the nearest majority. */
@@ -18,8 +21,8 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 }
 
 /**
- * The range of the wait: one to four rounds after the first loss. The upper end doubles with each further loss, up
- * to a quarter of the time-out.
+ * The range of the backoff: one to four round times after first losing to a higher ballot. The upper end doubles with
+ * each further loss, up to a quarter of the timeout.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
   const round = roundTime(step, proposer);

@@ -23,5 +23,5 @@ export function ballotAbove(known: Ballot, now: Micros, proposer: ReplicaId): Ba
   return [Math.max(Math.floor(now / MILLISECOND), known[0] + 1), proposer];
 }
 
-/** The clock reading that a ballot's number stands for. */
+/** Converts a ballot's number back to the clock time from which it was derived. */
 export const ballotTime = ([number]: Ballot): Micros => number * MILLISECOND;

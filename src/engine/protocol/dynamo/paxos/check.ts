@@ -1,4 +1,4 @@
-/** Refuses the settings under which Paxos could not keep its guarantee. */
+/** Rejects service settings under which Paxos could not guarantee linearizability. */
 import { fieldConflict } from '../../../validation/checks.ts';
 import type { ValidationFailure } from '../../../validation/checks.ts';
 import { isSerial } from '../../../validation/level.ts';

@@ -1,4 +1,4 @@
-/** Hinted handoff for commits: a replica that is down, or does not acknowledge in time, gets a hint. */
+/** Hinted handoff for Paxos commits: a hint is stored for any replica that is down or does not acknowledge in time. */
 import type { ReplicaId, VersionId } from '../../../model.ts';
 import { isAlive } from '../failure-detector.ts';
 import { hintFor } from '../hinted-handoff.ts';

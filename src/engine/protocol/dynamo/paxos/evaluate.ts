@@ -1,4 +1,4 @@
-/** Turns a client's request and the version that the read round returned into the contents of a proposal. */
+/** Computes the contents of a Paxos proposal from a client's request and the key's current version. */
 import { clientOf } from '../../../model.ts';
 import type { OperationId, Request } from '../../../model.ts';
 import { changedVersion, newVersion } from '../new-version.ts';
@@ -7,7 +7,7 @@ import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import type { Proposal, ClientResult } from './types.ts';
 
-/** The reply that operation `id` already has in `results`, or null. */
+/** The reply recorded for operation `id` in `results`; null if there is none. */
 export function decidedReply(
   results: readonly ClientResult[],
   id: OperationId,
@@ -15,11 +15,14 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/** True if the client has sent a later write. Its result has replaced this one's, which may have taken effect. */
+/**
+ * True if the same client has since made a later write. Only each client's latest result is kept, so the outcome of
+ * `id` is then unknown.
+ */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
-/** The proposal for a request: its new version, or an empty one for a read, a declined write or a retry. */
+/** Builds the Paxos proposal for a request: a new version, or a no-op for a read, a declined write or a retry. */
 export function proposalFor(
   step: DynamoStep,
   request: Request,
@@ -58,7 +61,7 @@ function evaluateWrite(
   if (op.f === 'cas' && op.expected !== seen.id)
     return { version: null, reply: { outcome: 'failed', why: 'mismatch', seen } };
   const version = newVersion(step, request, { data: 'data' in op ? op.data : null }, current, time);
-  // A blind write says nothing about the version that it replaces.
+  // A blind write does not read the version that it replaces, so clear `seen`.
   return written(op.f === 'write' ? { ...version, seen: null } : version);
 }
 

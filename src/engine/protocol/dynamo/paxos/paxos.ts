@@ -1,7 +1,7 @@
 /**
- * Paxos for each key (Lamport, "Paxos Made Simple", 2001), as Cassandra uses it for the levels SERIAL and
- * LOCAL_SERIAL. A key's replicas are its acceptors, and the coordinator of a request is its proposer. This file
- * holds the state and routes the inputs.
+ * Per-key Paxos (Lamport, "Paxos Made Simple", 2001), as Cassandra uses it for the levels SERIAL and LOCAL_SERIAL. A
+ * key's replicas are its acceptors, and a request's coordinator is its proposer. This file holds the state and
+ * dispatches the inputs.
  */
 import type { ReplicaId } from '../../../model.ts';
 import type { DynamoStep } from '../types.ts';

@@ -67,7 +67,10 @@ export function startOperation(step: DynamoStep, request: Request): void {
   prepare(step, { request, acceptors, quorum, ballot: NO_BALLOT, losses: 0, round, answered: [] });
 }
 
-/** Begins a round. This replica, if it is an acceptor, answers last, so that all disks sync in parallel. */
+/**
+ * Starts a Paxos round. If this replica is an acceptor, it handles its own request last, so that all disks sync in
+ * parallel.
+ */
 function ask(
   step: DynamoStep,
   proposer: Proposer,
@@ -91,7 +94,7 @@ function prepare(step: DynamoStep, before: Proposer): void {
   );
   // Injected bug: without the proposer's id, two proposers can pick the same ballot.
   const ballot = ballotAbove(known, now, config.bug === 'ballot-used-twice' ? -1 : state.self);
-  // Synced before it is used, so that it is not used again after a crash, whatever the clock then shows.
+  // Persist the ballot before using it, so that it is never reused after a crash, even if the clock goes back.
   state.paxos.highest.set(key, ballot);
   out.persist({ kind: 'paxos-ballot', key, ballot });
   const proposer = { ...before, ballot };
@@ -100,7 +103,10 @@ function prepare(step: DynamoStep, before: Proposer): void {
   ask(step, proposer, { name: 'prepare', promises: [] }, { kind: 'paxos-prepare', ...header });
 }
 
-/** A majority has promised. The highest proposal that any of them accepted may have been chosen, so it goes first. */
+/**
+ * Called once a majority has promised. The highest proposal that any of them accepted may have been chosen, so it is
+ * completed first.
+ */
 function onPromised(
   step: DynamoStep,
   proposer: Proposer,
@@ -117,7 +123,7 @@ function onPromised(
     .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
   if (latest && isAbandoned(latest.results, header.operation))
     return giveUp(step, header.operation);
-  // An empty proposal changes nothing, so there is nothing to finish.
+  // If no proposal was accepted, or it writes nothing, there is no earlier write to complete.
   if (latest === undefined || !writes(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
     ({ accepted, committed }) => committed && !isHigher(latest.ballot, accepted!.ballot),
@@ -130,7 +136,8 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // The next proposal will replace this one at the acceptors, so a majority must store its version first.
+  // If some acceptors missed the last commit, resend it with the read: the next proposal replaces it, so a majority
+  // must have stored it first.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -145,8 +152,8 @@ function read(
 }
 
 /**
- * A majority has returned its version. An operation that writes nothing still proposes, an empty proposal
- * (CASSANDRA-12126): otherwise a write that only a minority accepted could take effect after this reply denied it.
+ * Called once a majority has answered the read round. An operation that writes nothing still makes a no-op proposal
+ * (CASSANDRA-12126); otherwise a write accepted by only a minority could take effect later and contradict this reply.
  */
 function onRead(
   step: DynamoStep,
@@ -164,7 +171,7 @@ function onRead(
   propose(step, proposer, proposal, isRead ? { outcome: 'ok', seen: current.value } : null);
 }
 
-/** Phase 2a: asks the acceptors to accept the one proposal that this ballot will ever have. */
+/** Phase 2a: asks the acceptors to accept a proposal. Each ballot is used for only one proposal. */
 function propose(
   step: DynamoStep,
   proposer: Proposer,
@@ -176,7 +183,7 @@ function propose(
   ask(step, proposer, round, { kind: 'paxos-propose', ...headerOf(proposer), proposal });
 }
 
-/** A majority has accepted, so the proposal is chosen. An empty one has nothing to commit. */
+/** Called once a majority has accepted, so the proposal is chosen. A no-op proposal needs no commit round. */
 function onChosen(
   step: DynamoStep,
   proposer: Proposer,
@@ -200,7 +207,10 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal)
   trackDelivery(step, proposal.version, owners);
 }
 
-/** A majority has stored the version. If it was another operation's, this one starts over with a new ballot. */
+/**
+ * Called once a majority has stored the committed version. If it belonged to another operation, this operation restarts
+ * with a new ballot.
+ */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
   const reply = decidedReply(results, proposer.request.id);
   if (reply) respond(step, proposer, reply);
@@ -216,7 +226,10 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   out.respond(operation, { ...reply, answeredBy: proposer.answered });
 }
 
-/** One rejection ends a prepare round. A proposal is given up only when no majority can accept it any more. */
+/**
+ * Handles an acceptor's rejection. A single one aborts a prepare round; a propose round aborts only once a majority can
+ * no longer accept.
+ */
 function onReject(
   step: DynamoStep,
   proposer: Proposer,
@@ -238,7 +251,7 @@ function onReject(
   out.setTimer(`paxos/back-off/${operation}`, ...backOffRange(step, proposer));
 }
 
-/** The round with this answer added; null if the answer belongs to another round. */
+/** Returns `round` updated with an acceptor's reply; null if the reply belongs to another round. */
 function withAnswer(round: PaxosRound, answer: PaxosMessage): PaxosRound | null {
   if (round.name === 'prepare' && answer.kind === 'paxos-promise')
     return { ...round, promises: appended(round.promises, answer) };
@@ -248,7 +261,7 @@ function withAnswer(round: PaxosRound, answer: PaxosMessage): PaxosRound | null 
   return round.name === 'commit' && answer.kind === 'paxos-commit-ack' ? round : null;
 }
 
-/** Counts an acceptor's answer once, if it is for the current ballot and round, and moves on at a majority. */
+/** Counts each acceptor's reply once, if it is for the current ballot and round. A majority completes the round. */
 export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage): void {
   const { proposers } = step.state.paxos;
   const before = proposers.get(answer.operation);
@@ -271,7 +284,10 @@ export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
   if (proposer?.round.name === 'back-off') prepare(step, proposer);
 }
 
-/** The outcome is unknown: an acceptor may hold the proposal, and a later proposer may finish it. */
+/**
+ * Abandons the operation with an unknown outcome: an acceptor may hold its proposal, which a later proposer may
+ * complete.
+ */
 export function giveUp({ state, out }: DynamoStep, operation: OperationId): void {
   const proposer = state.paxos.proposers.get(operation);
   if (proposer === undefined) return;

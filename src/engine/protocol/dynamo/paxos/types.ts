@@ -12,7 +12,7 @@ export interface ClientResult {
 
 export interface Proposal {
   readonly ballot: Ballot;
-  /** The key's next version. Null in an empty proposal, which leaves the key as it is. */
+  /** The key's next version. Null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
   /** The latest result of each client that has tried to write this key, including this proposal's. */
   readonly results: readonly ClientResult[];
@@ -25,14 +25,14 @@ export interface WritingProposal extends Proposal {
 
 /** What an acceptor must remember about one key across crashes. Immutable. */
 export interface Acceptor {
-  /** It accepts no proposal below this ballot. */
+  /** The acceptor rejects any proposal below this ballot. */
   readonly promised: Ballot;
-  /** The highest proposal that it has accepted. `committed` is true once it knows that this was chosen. */
+  /** The highest proposal that the acceptor has accepted. `committed` is true once it is known to be chosen. */
   readonly accepted: Proposal | null;
   readonly committed: boolean;
 }
 
-/** Every message names the client operation that it serves, and the attempt by its ballot. */
+/** Fields of every Paxos message: the client operation it serves, and the ballot that identifies the attempt. */
 interface Header {
   readonly operation: OperationId;
   readonly key: Key;
@@ -49,7 +49,10 @@ export type PaxosMessage = Header &
       }
     /** Refuses a Prepare or a Propose, because the higher ballot `promised` has been promised. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /** `missed` is the latest commit, if some acceptors may lack it. The receiver applies it first. */
+    /**
+     * `missed` is the latest committed proposal, included if some acceptors may lack it. The receiver applies it before
+     * reading.
+     */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
@@ -76,7 +79,7 @@ export type PaxosTimer =
   | `paxos/${'deadline' | 'back-off'}/${OperationId}`
   | `paxos/commit/${VersionId}`;
 
-/** The round that a proposer is in, with what it has learned in that round. */
+/** A proposer's current Paxos round, with the data collected from that round's replies. */
 export type PaxosRound =
   | { readonly name: 'prepare'; readonly promises: readonly MessageOf<'paxos-promise'>[] }
   | {
@@ -87,9 +90,9 @@ export type PaxosRound =
   | {
       readonly name: 'propose';
       readonly proposal: Proposal;
-      /** The reply to a read once this proposal is chosen. The reply to a write is in the proposal. */
+      /** For a read, the reply to send once this proposal is chosen. A write's reply is stored in the proposal itself. */
       readonly reply: ClientResult['reply'] | null;
-      /** The acceptors that were asked and have not rejected it. */
+      /** The acceptors that were sent the proposal and have not rejected it. */
       readonly possible: readonly ReplicaId[];
     }
   | { readonly name: 'commit'; readonly proposal: WritingProposal }
@@ -98,11 +101,11 @@ export type PaxosRound =
 /** A client operation that this replica coordinates. Immutable, so clones share it. */
 export interface Proposer {
   readonly request: Request;
-  /** The key's acceptors, and the majority of them that each round needs. */
+  /** The key's acceptors. `quorum` is how many of them each round needs: a majority. */
   readonly acceptors: readonly ReplicaId[];
   readonly quorum: Requirement;
   readonly ballot: Ballot;
-  /** The number of times that it has lost to a higher ballot. */
+  /** How many times this proposer has lost to a higher ballot. */
   readonly losses: number;
   readonly round: PaxosRound;
   /** The acceptors that have answered yes in this round. */
@@ -117,7 +120,7 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** By key: the highest ballot that this replica has used (durable) or been rejected for. */
+  /** By key: the highest ballot that this replica has used (persisted) or has seen in a rejection. */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;

@@ -1,4 +1,4 @@
-/** Metadata of Paxos messages: class, size, and the versions that each holds. */
+/** Metadata of Paxos messages: their class, their size and the versions that they carry. */
 import type { MessageClass } from '../../../model.ts';
 import type { DynamoVersion } from '../types.ts';
 import type { PaxosMessage, Proposal } from './types.ts';
@@ -31,6 +31,6 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 
-/** The words that a message needs besides its version: two for the ballot, and three for each result. */
+/** A Paxos message's size in words, excluding its version: two for the ballot and three per client result. */
 export const paxosWords = (message: PaxosMessage): number =>
   2 + 3 * (proposalIn(message)?.results.length ?? 0);

@@ -1,5 +1,5 @@
 export const text = {
-  // Story: name, tries and endings.
+  // The case study's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
   about:
     'Replica ko gadbad dikhe toh policy consistency level ghata deti hai. Yeh sahi bhi ho sakta hai, aur bewajah, der se ya baar-baar bhi.',
@@ -55,7 +55,7 @@ export const text = {
   'measured.3':
     'Tab do payments ek hi balance kharch kar sakte hain, jaise QUORUM par bhi. Paise ke liye Raft ya SERIAL chahiye, aur policy unhein ghata nahi sakti. Is run mein stale reads: {stale}.',
 
-  // Controls: choices, sliders and readings.
+  // Labels of the choices, sliders and metrics.
   choices: 'Policy',
   'choice.by-load': 'Load policy',
   'choice.by-load.gloss': 'ek replica par 28/s: LOCAL_QUORUM; 40/s: ONE',
@@ -113,7 +113,7 @@ export const text = {
   'reading.late-in-delhi': 'Delhi mein der se badlaav',
   'reading.double-spends': 'Double spends',
 
-  // Map and phones.
+  // Labels on the map and on the clients' phone screens.
   'cut.delhi-unheard': 'Delhi se jaane wala traffic',
   'value.shop.price': '₹#',
   'read.shop.price': 'Daam dekhiye',

@@ -1,5 +1,5 @@
 export const text = {
-  // Story: name, tries and endings.
+  // The case study's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
   about:
     'Replica को गड़बड़ दिखे तो policy consistency level घटा देती है। यह सही भी हो सकता है, और बेवजह, देर से या बार-बार भी।',
@@ -51,7 +51,7 @@ export const text = {
   'measured.3':
     'तब दो पेमेंट एक ही बैलेंस ख़र्च कर सकते हैं, जैसे QUORUM पर भी। पैसे के लिए Raft या SERIAL चाहिए, और policy उन्हें घटा नहीं सकती। इस रन में stale read: {stale}।',
 
-  // Controls: choices, sliders and readings.
+  // Labels of the choices, sliders and metrics.
   choices: 'नीति',
   'choice.by-load': 'लोड के हिसाब से',
   'choice.by-load.gloss': 'एक replica पर 28/s: LOCAL_QUORUM; 40/s: ONE',
@@ -107,7 +107,7 @@ export const text = {
   'reading.late-in-delhi': 'दिल्ली में देर से बदलाव',
   'reading.double-spends': 'Double spend',
 
-  // Map and phones.
+  // Labels on the map and on the clients' phone screens.
   'cut.delhi-unheard': 'दिल्ली से जाने वाला ट्रैफ़िक',
   'value.shop.price': '₹#',
   'read.shop.price': 'दाम देखिए',

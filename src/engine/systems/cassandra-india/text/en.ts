@@ -1,5 +1,5 @@
 export const text = {
-  // Story: name, tries and endings.
+  // The case study's name, demo captions and closing sentences.
   name: 'Cassandra in three cities',
   about:
     'Nine replicas and ten consistency levels: who is answered, how fast, and which level protects a balance.',
@@ -52,7 +52,7 @@ export const text = {
   'measured.3':
     'That depends on the level. Requests refused or timed out in this run: {unanswered}.',
 
-  // Controls: choices, sliders and readings.
+  // Labels of the choices, sliders and metrics.
   choices: 'Consistency level',
   'choice.one': 'ONE',
   'choice.one.gloss': 'Any 1 of the 9 replicas',
@@ -105,7 +105,7 @@ export const text = {
   'reading.delhi-in-partition': 'Availability in Delhi during the partition',
   'reading.south-in-partition': 'Availability elsewhere during the partition',
 
-  // Map.
+  // Labels on the map.
   'cut.all-apart': 'All cities apart',
   'cut.two-racks': 'Two of Mumbai’s racks',
 };
