@@ -346,7 +346,6 @@ function Switch({ path }: { readonly path: string }) {
   const { says: text } = useEditor();
   return (
     <>
-      {' '}
       <ServiceField path={path} />
       <ChoiceField
         path={`${path}.mode`}
