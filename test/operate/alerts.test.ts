@@ -104,3 +104,15 @@ test('a leader that crashes and restarts at once is not suspected in a false ala
   const { alerts } = incidentOf(new Watch(runOf({ mode: 'cp', interventions })).runUntil(ms(4500)));
   expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
 });
+
+test('a replica that opens after a delayed takeover does not suspect the healthy leader', () => {
+  const before = simulated(runOf({ mode: 'cp' }), 2 * SECOND);
+  const follower = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'follower')!;
+  const host = before.scenario.hosts[follower.host]!.id;
+  const interventions: Run['interventions'] = [
+    { kind: 'takeover', at: 2 * SECOND, service: 'main', host, delay: SECOND },
+  ];
+  const watch = new Watch(runOf({ mode: 'cp', interventions })).runUntil(4 * SECOND);
+  expect(watch.simulation.facts(follower.slot)!.role).toBe('leader');
+  expect(incidentOf(watch).suspicions).toEqual([]);
+});

@@ -1,5 +1,6 @@
 /** Tracks which replicas suspect which others of having failed, from their own reports, and whether they were right. */
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
 import type { Input, Micros, ProtocolTypes } from '../model.ts';
 import type { Connectivity } from './connectivity.ts';
 
@@ -19,7 +20,13 @@ interface Note {
   readonly why?: string;
 }
 
-/** A follower restarts its election timer on these, unless their term is old. */
+interface Message {
+  readonly kind: string;
+  readonly term?: number;
+  readonly epoch?: number;
+}
+
+/** A follower restarts its election timer on these, unless their term is old or their takeover epoch is another. */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
@@ -48,16 +55,18 @@ export class Suspicions implements Observer {
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
+    // From now on its election timer only counts down the takeover's delay.
+    else if (kind === 'took-over') this.followed.delete(by);
   }
 
   stepped(now: Micros, by: Slot, input: Input<ProtocolTypes>): void {
     if (input.kind === 'timeout' && input.timer === 'election' && this.followed.has(by))
       this.begin(now, by, this.followed.get(by)!);
     if (input.kind !== 'deliver') return;
-    const { kind, term } = input.message as { kind: string; term?: number };
+    const { kind, term, epoch = 0 } = input.message as Message;
     if (!FROM_LEADER.has(kind)) return;
-    const { protocol, state } = this.replicas()[by]!;
-    if (term !== protocol.facts(state!).term) return;
+    const replica = this.replicas()[by]!;
+    if (term !== replica.protocol.facts(replica.state!).term || epoch !== branchOf(replica)) return;
     this.end(now, by);
     this.followed.set(by, this.peer(by, input.from));
   }
